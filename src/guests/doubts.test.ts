@@ -50,7 +50,7 @@ const forecastsOf = ({ view, person, requests }: GuestClient) =>
   requests.map(one => forecastOf(view!, person, one));
 
 test(
-  '[GUEST27] after a restore a page keeps the latest view that it has seen, until a member publishes again',
+  '[GUEST27] after a server restore, a guest’s page keeps the latest published view that it has seen, until a member publishes again',
   withSheet(async ({ ana, world, reload }) => {
     const open = await reload();
     await book(open);
@@ -75,7 +75,7 @@ test(
 );
 
 test(
-  '[GUEST27] a host that is behind gets a lost answer again, and no forecast is made from it',
+  '[GUEST27] a server restored from a backup gets a guest’s lost answer again, and the guest’s page predicts no outcome from its stale data',
   withSheet(async ({ ana, world, fragment, reload }) => {
     const restore = backUp(world);
     await book(await reload());
@@ -94,7 +94,7 @@ test(
 );
 
 test(
-  '[GUEST27] a link that a guest has seen end stays ended after a restore, and a mere reader stores nothing',
+  '[GUEST27] a guest link that a guest has seen revoked stays revoked after a server restore, and a guest who only reads stores nothing',
   withSheet(async ({ ana, world, link, fragment, storage, reload }) => {
     const readers = new Map<string, string>();
     await openAsGuest(world, fragment, readers);
@@ -113,7 +113,7 @@ test(
   }),
 );
 
-test('[GUEST27] a seen view keeps its stored form, and one from a clock that is days ahead is not held to', () => {
+test('[GUEST27] the last published view that a guest saw keeps its storage format, and is ignored if it is dated days ahead', () => {
   const link = { secret: new Uint8Array(32), publisher: nobleCrypto.sha256(new Uint8Array()) };
   const storage = new Map<string, string>();
   const seen = { sequence: 2e12, bytes: Uint8Array.of(1, 2, 255) };
@@ -124,7 +124,7 @@ test('[GUEST27] a seen view keeps its stored form, and one from a clock that is 
 });
 
 test(
-  '[GUEST28] exactly the guests beyond the limit are warned, get no forecast, and then read that they are left out',
+  '[GUEST28] exactly the guests beyond the limit are warned, get no predicted outcome, and then read that they are left out',
   withSheet(async ({ ana, world, fragment }) => {
     const real = { ...guestLimits };
     onTestFinished(() => void Object.assign(guestLimits, real));

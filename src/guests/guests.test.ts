@@ -143,7 +143,7 @@ test(
 );
 
 test(
-  '[GUEST6] a yes does not move with its date, and a poll takes nothing in once guests see it closed',
+  '[GUEST6] a guest’s yes does not move with its date, and a poll accepts no answer once guests see it closed',
   rest,
   () =>
     withLink(pollId, async ({ ana, pia, settle }) => {
@@ -174,7 +174,7 @@ test('[GUEST6] a request for a slot that has moved, or beyond the limit, is refu
   }),
 );
 
-test('[GUEST8] a writer that was away publishes no older view', rest, () =>
+test('[GUEST8] a member that was offline does not publish an outdated view to guests', rest, () =>
   withLink(pollId, async ({ ana, bo, world, pia, settle }) => {
     await visit(world, bo);
     valuesOf(ana).transact(document => void addAnswer(document, 'Never'));
@@ -187,15 +187,18 @@ test('[GUEST8] a writer that was away publishes no older view', rest, () =>
   }),
 );
 
-test('[GUEST9] after the host has lost its folder, the view and an answer come back', rest, () =>
-  withLink(pollId, async ({ ana, world, link, pia, settle }) => {
-    await sayYes(pia, 0);
-    world.host.folder.clear();
-    expect((await openAsGuest(world, link)).state).toBe('missing');
-    await settle();
-    await settle();
-    expect([votersOn(ana)[0], pia.delivery]).toEqual(['Pia (guest)', 'received']);
-  }),
+test(
+  '[GUEST9] after the server has lost its folder, the published view and a guest’s answer come back',
+  rest,
+  () =>
+    withLink(pollId, async ({ ana, world, link, pia, settle }) => {
+      await sayYes(pia, 0);
+      world.host.folder.clear();
+      expect((await openAsGuest(world, link)).state).toBe('missing');
+      await settle();
+      await settle();
+      expect([votersOn(ana)[0], pia.delivery]).toEqual(['Pia (guest)', 'received']);
+    }),
 );
 
 test('[GUEST10] a removed answer frees its place and stays out, and its guest can answer again', rest, () =>
@@ -235,7 +238,7 @@ test.for(Object.entries(endings))('[GUEST11] %s ends a link, and keeps the last 
   }),
 );
 
-test('[GUEST3] turning on reading keeps the link, and its key goes to writers only', rest, () =>
+test('[GUEST3] turning on reading links keeps the guest link, and its key goes to writers only', rest, () =>
   withLink(pollId, async ({ ana, bo, eli, world, pia, settle }) => {
     const stay = [bo, eli].map(({ runtime }) => runtime.replica.deviceId);
     await ana.runtime.locks.lock({ stay, name: 'Ana', keepsLink: true });
@@ -438,7 +441,7 @@ test(
 );
 
 test(
-  '[GUEST7] with the Raft leader online on a line of 100 ms, a guest is confirmed within three virtual seconds',
+  '[GUEST7] with the Raft leader online at 100 ms latency, a guest is confirmed within three virtual seconds',
   rest,
   () =>
     withLink(shiftsId, async ({ ana, world, pia }) => {
@@ -451,22 +454,25 @@ test(
     }),
 );
 
-test('[GUEST6] an answer that comes just before the closed view counts, and is marked late', rest, () =>
-  withLink(pollId, async ({ ana, world, pia, settle }) => {
-    const directory = new Directory();
-    valuesOf(ana).transact(document => void setClosed(selfOf(ana), true, directory)(document));
-    world.host.intercept = async (request, _address, serve) => {
-      if (request.type === 'put' && request.owner === ana.guests.links[0]!.id && pia.delivery === 'none')
-        await sayYes(pia, 0);
-      return serve();
-    };
-    await settle();
-    const { document } = valuesOf(ana);
-    expect([
-      pia.delivery,
-      readClosing(document, readRespondents(document, directory), directory)?.late,
-    ]).toEqual(['received', ['Pia (guest)']]);
-  }),
+test(
+  '[GUEST6] an answer that arrives just before the closing is published counts, and is marked late',
+  rest,
+  () =>
+    withLink(pollId, async ({ ana, world, pia, settle }) => {
+      const directory = new Directory();
+      valuesOf(ana).transact(document => void setClosed(selfOf(ana), true, directory)(document));
+      world.host.intercept = async (request, _address, serve) => {
+        if (request.type === 'put' && request.owner === ana.guests.links[0]!.id && pia.delivery === 'none')
+          await sayYes(pia, 0);
+        return serve();
+      };
+      await settle();
+      const { document } = valuesOf(ana);
+      expect([
+        pia.delivery,
+        readClosing(document, readRespondents(document, directory), directory)?.late,
+      ]).toEqual(['received', ['Pia (guest)']]);
+    }),
 );
 
 test(
@@ -494,7 +500,7 @@ test(
     }),
 );
 
-test('[GUEST1] no view holds a link that opens a space, however it is wrapped or cut', rest, () =>
+test('[GUEST1] no published view contains an invitation to a space, however it is wrapped or cut', rest, () =>
   withLink(pollId, async ({ ana, world, link }) => {
     const invitation = `https://club.test/s${ana.runtime.locks.shareLink()}`;
     const secret = invitation.split('#')[1]!;
@@ -541,19 +547,22 @@ test('[GUEST3] a recovered device publishes in a restricted space that has no ot
   }),
 );
 
-test('[GUEST9] guests’ visits keep the view, the inbox and the queue, and an unused link expires', rest, () =>
-  withLink(shiftsId, async ({ ana, world, link, pia }) => {
-    await ana.runtime.close();
-    await book(pia, 0);
-    const after = async (days: number) => {
-      await world.sleep(days * dayMs);
-      await world.host.mailboxes.sweep();
-      const sue = await openAsGuest(world, link);
-      return [sue.state, sue.waiting, sue.waitingFor(itemsOf(pia)[0]!).length];
-    };
-    for (const days of [59, 59]) expect(await after(days)).toEqual(['open', 1, 1]);
-    expect(await after(ana.guests.keptDays + 1)).toEqual(['missing', 0, 0]);
-  }),
+test(
+  '[GUEST9] guests’ visits keep the published view, the inbox and the queue from expiring, and an unused link expires',
+  rest,
+  () =>
+    withLink(shiftsId, async ({ ana, world, link, pia }) => {
+      await ana.runtime.close();
+      await book(pia, 0);
+      const after = async (days: number) => {
+        await world.sleep(days * dayMs);
+        await world.host.mailboxes.sweep();
+        const sue = await openAsGuest(world, link);
+        return [sue.state, sue.waiting, sue.waitingFor(itemsOf(pia)[0]!).length];
+      };
+      for (const days of [59, 59]) expect(await after(days)).toEqual(['open', 1, 1]);
+      expect(await after(ana.guests.keptDays + 1)).toEqual(['missing', 0, 0]);
+    }),
 );
 
 test('[GUEST17] a member whose clock is a year ahead hides no slot, refuses no request and cancels no booking', () =>
@@ -606,7 +615,7 @@ test(
     }),
 );
 
-test('[GUEST18] a member’s request counts as a rival, and a later guest spoils no forecast', () =>
+test('[GUEST18] a guest’s predicted outcome counts a member’s competing request, and ignores a later guest', () =>
   withLink(shiftsId, async ({ ana, bo, world, link, pia, settle }) => {
     await ana.runtime.close();
     await bo.visit();
@@ -672,7 +681,7 @@ test('unsent ticks survive a reload, until an answer is sent', () =>
     expect((await reload()).restoreDraft()).toEqual({});
   }));
 
-test('a view is not called published if the document changed while it was on its way', () =>
+test('the guests’ view is not reported as published if the document changed during its upload', () =>
   withLink(pollId, async ({ ana, world, pia }) => {
     const add = (text: string) => valuesOf(ana).transact(({ root }) => void root.set('description', text));
     const publish = vi.spyOn(LinkMailboxes.prototype, 'publish');
@@ -728,21 +737,24 @@ test(
     }),
 );
 
-test('[GUEST24] a view has the maker’s name only within the line that she has approved', rest, () =>
-  withLink(shiftsId, async ({ ana, world, pia }) => {
-    const shownWith = async (line: string) =>
-      (
-        await openAsGuest(
-          world,
-          await linkTo(ana, pollId, { invitation: invitationOf(line, 'Ana'), language: 'de' }),
-        )
-      ).view;
-    expect([pia.view?.invitation, pia.view?.language]).toEqual([undefined, undefined]);
-    expect(await shownWith(' Ana invites you ')).toMatchObject({
-      invitation: { line: 'Ana invites you', name: 'Ana' },
-      language: 'de',
-    });
-    for (const line of ['The club invites you', ' '])
-      expect(JSON.stringify(await shownWith(line))).not.toContain('Ana');
-  }),
+test(
+  '[GUEST24] the published view has its creator’s name only within the invitation line that she has approved',
+  rest,
+  () =>
+    withLink(shiftsId, async ({ ana, world, pia }) => {
+      const shownWith = async (line: string) =>
+        (
+          await openAsGuest(
+            world,
+            await linkTo(ana, pollId, { invitation: invitationOf(line, 'Ana'), language: 'de' }),
+          )
+        ).view;
+      expect([pia.view?.invitation, pia.view?.language]).toEqual([undefined, undefined]);
+      expect(await shownWith(' Ana invites you ')).toMatchObject({
+        invitation: { line: 'Ana invites you', name: 'Ana' },
+        language: 'de',
+      });
+      for (const line of ['The club invites you', ' '])
+        expect(JSON.stringify(await shownWith(line))).not.toContain('Ana');
+    }),
 );

@@ -45,7 +45,7 @@ const statesOf = ({ requests }: GuestClient) => requests.map(({ state }) => stat
 const confirmedBy = ({ runtime }: Member) => runtime.replica.group?.machine?.confirmed() ?? [];
 
 test(
-  '[GUEST22] of 2,000 slots guests get the next 500, and the window moves on by itself',
+  '[GUEST22] of 2,000 slots guests get the next 500, and that range advances by itself',
   { tags: 'rest' },
   () =>
     withBoat(2000, async ({ ana, world, open, settle }) => {

@@ -55,7 +55,7 @@ test.each([
   ['Bus 350 return', '350', '380'],
   ['| A |\n| - |\n| **350** |', '350', ''],
   ['[Bus](www.a.org)', 'www.a.org', 'www.b.org'],
-])('writing an export of %j back leaves its competing value as it is', async (start, kept, other) => {
+])('writing an export of %j back leaves its conflicting value as it is', async (start, kept, other) => {
   const network = new TestNetwork();
   onTestFinished(() => network.close());
   const page = (await openWorkspace(await network.open('Ana', options))).create('page', 'Trip');

@@ -203,7 +203,7 @@ test('without a Raft leader a booking waits, until it is aborted, its slot is de
   ]);
 });
 
-test('a mistake is named, and changes nothing', async () => {
+test('an invalid call is reported, and changes nothing', async () => {
   const [ana] = await open('Ana');
   const [board, poll, sheet] = [
     ana.create('board', 'Jobs'),

@@ -6,7 +6,7 @@ import { windowOf } from './sheet-window.ts';
 const dayMs = 86_400_000;
 const dayOf = ({ when }: SheetSlot): number => Math.floor(when!.startMs / dayMs);
 
-test('[GUEST22] the window has as many whole days as fit, or else a part of the first', () => {
+test('[GUEST22] the published range of slots has as many whole days as fit, or else a part of the first', () => {
   const perDay = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 6 });
   fc.assert(
     fc.property(perDay, fc.integer({ min: 1, max: 30 }), (counts, most) => {

@@ -33,7 +33,7 @@ function hall() {
   return { ana, bo, slot, balcony };
 }
 
-test('two who request the same place have two requests, each of its own device; a request taken back stays so', () => {
+test('two devices that request the same place have one request each; a withdrawn request stays withdrawn', () => {
   const { ana, bo, slot } = hall();
   expect(slot.places).toBe(1);
   const request = { slot, place: 1, colour: 2 };
@@ -53,7 +53,7 @@ test('two who request the same place have two requests, each of its own device; 
   expect(readBookings(ana, sheetId).requests.find(({ who }) => who === 'Bo')?.isWithdrawn).toBe(true);
 });
 
-test('there are more places later and never fewer; what is deleted keeps its requests', () => {
+test('a slot’s places can grow and never shrink; a deleted slot keeps its requests', () => {
   const { ana, bo, balcony } = hall();
   ana.transact(() => addPlaces(ana, balcony, 2));
   ana.transact(
@@ -76,7 +76,7 @@ test('there are more places later and never fewer; what is deleted keeps its req
   expect(sheet.requests.map(({ place }) => place)).toEqual([5]);
 });
 
-test('what was deleted is brought back to its place, with the same resource name in the Raft group', () => {
+test('a deleted slot is restored to its position, with the same resource name in the Raft group', () => {
   const { ana, bo, slot } = hall();
   bo.transact(() => trashNode(bo.tree(sheetTree), slot.id, { deviceId: device(2), name: 'Bo', colour: 1 }));
   syncAll(ana, bo);
@@ -88,7 +88,7 @@ test('what was deleted is brought back to its place, with the same resource name
   expect([slots[0]?.resource, deleted]).toEqual([slot.resource, []]);
 });
 
-test('what is held is not exported, nor counted as booked', () => {
+test('a hold is not exported, nor counted as booked', () => {
   const states = { held: 'reserved', had: 'confirmed' } as const;
   const group = {
     owners: () =>
@@ -108,7 +108,7 @@ test('what is held is not exported, nor counted as booked', () => {
   ]);
 });
 
-test('whatever others wrote as a request is read safely or not at all', () => {
+test('arbitrary request data from peers is read safely or ignored', () => {
   const { ana, slot } = hall();
   ana.transact(() => {
     const requests = ana.map('wishes');
@@ -179,7 +179,7 @@ const request = {
   parts: [],
 };
 
-test('a request says what is true of it: asked, confirmed by how many, taken by whom, certain when who comes', () => {
+test('a request’s status says whether it is pending, confirmed by how many, taken by whom, or waiting for whom', () => {
   const words = (
     ...[state, view, owner]: [Parameters<typeof requestStrings>[1], RaftGroupView | undefined, string?]
   ) => requestStrings(request, state, view, { agreed: 2, owner, awaited: awaitedOf(view, nameOf) }).words;
@@ -202,7 +202,7 @@ test('a request says what is true of it: asked, confirmed by how many, taken by 
   ).toMatch(/^Cancelling\. Waiting for /);
 });
 
-test('who has to come is called by name, and only as many as are needed', () => {
+test('a pending request names the absent voters that it waits for, and only as many as a majority needs', () => {
   const next = (majority: number, ...away: readonly number[]) => {
     const voters = [member(1, true, true), ...away.map(n => member(n, false))];
     const view = { ...three(1), voters, majority };
@@ -222,7 +222,7 @@ test('who has to come is called by name, and only as many as are needed', () => 
   expect(next(3, 2, 3, 4)).toBe('2 of Bo, Cleo and Someone are online');
 });
 
-test('those who decide are away since the one was met who would do', () => {
+test('the voters count as away since the one who would complete a majority was last seen', () => {
   const met = new Map([
     [device(2), 50],
     [device(3), 70],
@@ -234,7 +234,7 @@ test('those who decide are away since the one was met who would do', () => {
   expect(since(three(1))).toBeUndefined();
 });
 
-test('what is held says until when, and is confirmed or let go; after its time it is held no more', () => {
+test('a hold shows its expiry, and can be confirmed or released; after that time it is no longer held', () => {
   const held = { ...request, isHeld: true };
   const told = { agreed: 2, owner: undefined, heldUntil: '14:05:30' };
   const reserved = { type: 'reserved', place: 1 } as const;
@@ -254,7 +254,7 @@ test('what is held says until when, and is confirmed or let go; after its time i
   );
 });
 
-test('it says who decides, and what there is no spare for', () => {
+test('the sheet says who confirms bookings, and whether any of them can be offline', () => {
   const words = (view: RaftGroupView | undefined) => {
     const { sentence, detail } = decidingStrings(view, nameOf);
     return `${sentence} ${detail}`;
@@ -286,13 +286,13 @@ test('a device that has never reached the Raft group names the recorded voters',
   expect(sentence(ana!, bo!, cy!)).toMatch(/^New bookings are confirmed when 2 of .*Bo.* next open Peerloom/);
 });
 
-test('a copy that is always on is proposed where there is none', () => {
+test('an always-on copy is suggested if the space has none', () => {
   expect(wouldCopyHelp(three(3))).toBe(true);
   expect(wouldCopyHelp({ ...three(3), voters: [{ ...member(1), isAlwaysOn: true }] })).toBe(false);
   expect(wouldCopyHelp({ ...three(3), voters: [] })).toBe(false);
 });
 
-test('a booking sheet is a list of who has what', () => {
+test('a booking sheet is exported as a list of who has booked what', () => {
   const { ana, slot, balcony } = hall();
   let name = '';
   ana.transact(() => {

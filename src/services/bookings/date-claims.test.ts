@@ -94,7 +94,7 @@ test(
 );
 
 test(
-  'tickets are booked ahead for only one of two duplicate slots, which gets the larger number of places',
+  'tickets are reserved for offline use for only one of two duplicate slots, which gets the larger number of places',
   { tags: 'rest' },
   async () => {
     const { ana, bo, pass, meet } = await club();

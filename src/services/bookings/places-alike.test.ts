@@ -30,7 +30,7 @@ function hall() {
   return { document, places, client };
 }
 
-test('tickets of sheets that are shown are booked ahead, and nothing else', () => {
+test('tickets are reserved for offline use only for sheets that are shown', () => {
   const { places, client } = hall();
   places.update(client, 0, () => true);
   expect([...client.alike.values()]).toEqual([40]);
@@ -38,7 +38,7 @@ test('tickets of sheets that are shown are booked ahead, and nothing else', () =
   expect(client.alike.size).toBe(0);
 });
 
-test('what was given out is settled once its sheet has it, and handed back when it has come into none', () => {
+test('an issued ticket is settled once a sheet has its request, and returned if none has', () => {
   for (const isWished of [true, false]) {
     const { document, places, client } = hall();
     const [, slot] = readShownSlots(document, sheetId);
@@ -54,7 +54,7 @@ test('what was given out is settled once its sheet has it, and handed back when 
   }
 });
 
-test('tickets in the hand of a removed device are freed once, and those that it gave out stay', () => {
+test('a removed device’s unused tickets are freed once, and those that it issued stay', () => {
   const { document, places } = hall();
   const [, slot] = readShownSlots(document, sheetId);
   const [given, inHand, anothers] = [

@@ -95,7 +95,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('who meets the one who decides asks for all requests, the earliest first, and the next once that is decided', () => {
+test('a device that reaches the Raft leader submits all requests, earliest first, each after the previous one is decided', () => {
   lead(false);
   const cleo = request(session.deviceId, 'Cleo', 20);
   const bo = request(device(2), 'Bo', 10);
@@ -113,7 +113,7 @@ test('who meets the one who decides asks for all requests, the earliest first, a
   expect(session.group.requests.get(bo)).toEqual({ type: 'confirmed', place: 1 });
 });
 
-test('[AGREE25] the answer to a request that another carried is in the sheet for the one who made it, and counts in its epoch', () => {
+test('[AGREE25] the result of a request that another device submitted is stored in the sheet for its author, and counts in its epoch', () => {
   lead(true);
   const bo = request(device(2), 'Bo', 10);
   const cleo = request(session.deviceId, 'Cleo', 20);
@@ -128,7 +128,7 @@ test('[AGREE25] the answer to a request that another carried is in the sheet for
   expect(submitter.answer(bo)).toBeUndefined();
 });
 
-test('while others are there they ask themselves; what they took back is given up for them later, and a hold is theirs', () => {
+test('online devices submit their own requests; their withdrawals are submitted for them later, and their holds never', () => {
   lead(true);
   const bo = request(device(2), 'Bo', 10);
   request(device(3), 'Dev', 5, true);
@@ -145,7 +145,7 @@ test('while others are there they ask themselves; what they took back is given u
   expect(asked).toEqual([bo]);
 });
 
-test('[AGREE24] who gave up what another had booked is noted before that is done, also where it was done already', () => {
+test('[AGREE24] who released another’s booking is recorded before the release, even if it was already cancelled', () => {
   lead(true);
   const [bo, dev] = [request(device(2), 'Bo', 10), request(device(3), 'Dev', 20)];
   session.group.requests.set(bo, { type: 'confirmed', place: 1 });
@@ -158,7 +158,7 @@ test('[AGREE24] who gave up what another had booked is noted before that is done
   expect(asked).toEqual([bo, dev]);
 });
 
-test('[AGREE32] what an earlier epoch confirmed is asked for first, though another request is older', () => {
+test('[AGREE32] bookings that an earlier epoch confirmed are submitted first, even if another request is older', () => {
   const older = request(session.deviceId, 'Ana', 1);
   const confirmed = request(device(2), 'Bo', 2);
   placesBefore.set(confirmed, 1);

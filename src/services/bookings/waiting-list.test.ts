@@ -115,7 +115,7 @@ function club(places = 1) {
   };
 }
 
-test('an entry is no request, and two devices that promote it make one booking', () => {
+test('a waiting-list entry is not a request, and two devices that promote it make one booking', () => {
   const { ana, bo, meet, offer, book, wait, promote, submit, owners, waiting, run, sheet } = club(2);
   offer();
   const tickets = [book(ana, 'Ana'), book(ana, 'Dev')];
@@ -132,7 +132,7 @@ test('an entry is no request, and two devices that promote it make one booking',
   expect([owners(), waiting(), sheet(bo).requests.length]).toEqual([['Cleo'], [], 3]);
 });
 
-test('who loses the freed place to a quicker booking stays first in line', () => {
+test('a person who loses the freed place to a quicker booking stays first in line', () => {
   const { ana, offer, book, wait, promote, submit, owners, waiting, run, group, sheet } = club();
   offer();
   wait(ana, 'Cleo');
@@ -149,7 +149,7 @@ test('who loses the freed place to a quicker booking stays first in line', () =>
   expect([owners(), waiting()]).toEqual([['Cleo'], ['Dev']]);
 });
 
-test('[BOOK8] a single attempt has the name it was given, and is not spent on a place that an earlier request gets', () => {
+test('[BOOK8] a single-attempt entry keeps its given request id, and is not spent on a place that an earlier request gets', () => {
   const { ana, offer, book, wait, promote, submit, owners, waiting, run, group } = club();
   offer();
   const requestId = `${ana.deviceId}.0123456789abcd00`;
@@ -175,7 +175,7 @@ test('leaving the list while another device promotes the entry passes the place 
   expect(owners()).toEqual(['Cleo']);
 });
 
-test('nobody moves up into a slot that is over', () => {
+test('nobody is promoted into a slot that is over', () => {
   const { ana, values, wait, promote, waiting } = club();
   for (const edit of slotEdits(hours(1), 1, false)) values(ana).transact(edit);
   wait(ana, 'Cleo');
@@ -212,7 +212,7 @@ test(
   },
 );
 
-test('a series is pooled near the limit, and said to be over it where that cannot help', () => {
+test('a series is pooled near the resource limit, and reported as over it where pooling cannot help', () => {
   expect([
     fitOf(0, 768, 1),
     fitOf(700, 208, 1),

@@ -12,11 +12,11 @@ function run(window: AskWindow, fromMs: number, sliceMs: number, stallMs: (round
   return window.slices(nowMs);
 }
 
-test('a page that is busy most of the time does not close the window', () => {
+test('a page that is busy most of the time does not collapse the request window', () => {
   expect(run(new AskWindow(), 0, 1, round => (round % 5 === 0 ? 0 : 200))).toBeGreaterThan(25);
 });
 
-test('the window follows a line that becomes slow', () => {
+test('the request window adapts to a connection that becomes slow', () => {
   const window = new AskWindow();
   expect(run(window, 0, 1, () => 0)).toBeGreaterThan(25);
   expect(run(window, 20_100, 120, () => 0)).toBe(2);

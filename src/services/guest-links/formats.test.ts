@@ -14,7 +14,7 @@ const link = { secret: keyOf(1), publisher: curves.signingKeyOf(keyOf(2)) };
 const item = 'ab'.repeat(8);
 const answer: GuestAnswer = { revision: 1, name: 'Pia', replies: { [item]: 'y' }, requests: [] };
 
-test('a link that is cut short or has grown is no link', () => {
+test('a truncated or extended guest link is rejected', () => {
   const fragment = encodeFragment(link);
   expect(decodeFragment(fragment)).toEqual(link);
   for (const broken of ['', fragment.slice(0, -3), `${fragment}AAAA`, `B${fragment.slice(1)}`, '%%'])
@@ -66,13 +66,13 @@ test.each<object>([
   expect(parseAnswer(JSON.stringify({ ...answer, ...change }))).toBeUndefined();
 });
 
-test('[GUEST16] an answer may name its view, and counts without one', () => {
+test('[GUEST16] an answer may name the published view that it refers to, and counts without one', () => {
   const parsed = (view: unknown) => parseAnswer(JSON.stringify({ ...answer, view }));
   expect(parsed(1_800_000_000_000)).toStrictEqual({ ...answer, view: 1_800_000_000_000 });
   for (const view of [undefined, null, -1, '7', {}]) expect(parsed(view)).toStrictEqual(answer);
 });
 
-test('[GUEST16] each request may name its view, and counts without one', () => {
+test('[GUEST16] each request may name the published view that it refers to, and counts without one', () => {
   const request = { item: 'ab'.repeat(8), place: 0, since: 1 };
   const parsed = (view: unknown) =>
     parseAnswer(JSON.stringify({ ...answer, requests: [{ ...request, view }] }))?.requests;

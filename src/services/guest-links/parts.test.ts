@@ -19,13 +19,13 @@ function hostOf(...listings: string[][]) {
   return { fetch, downloaded };
 }
 
-test('[GUEST15] a part that is replaced during a fetch comes with its bytes, and none is downloaded twice', async () => {
+test('[GUEST15] a mailbox part that is replaced during a fetch comes with its bytes, and none is downloaded twice', async () => {
   const { fetch, downloaded } = hostOf(['mia', 'tom', 'junk'], ['mia', 'junk', 'tom2']);
   expect(await fetch()).toEqual(['mia+', 'junk', 'tom2+']);
   expect(downloaded).toEqual(['mia', 'tom2']);
 });
 
-test('a part that is replaced without pause does not hold up the others', async () => {
+test('a mailbox part that is replaced continuously does not hold up the others', async () => {
   const { fetch } = hostOf(...Array.from({ length: 100 }, (_, n) => ['mia', `tom${n}`]));
   expect(await fetch()).toEqual(['mia+', expect.stringMatching(/^tom\d$/)]);
 });

@@ -6,7 +6,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-test('[PUSH3] a guest’s ring is repeated until the server takes it', async () => {
+test('[PUSH3] a guest’s push request is retried until the server accepts it', async () => {
   vi.useFakeTimers();
   const sent = vi.spyOn(globalThis, 'fetch').mockResolvedValue(new Response(null, { status: 202 }));
   sent

@@ -89,7 +89,7 @@ const answers: Answer[] = [
   { type: 'refused', reason: 'quota' },
 ];
 
-test('[VAULT2] messages have their bytes, and neither side takes its own kind', () => {
+test('[VAULT2] messages have their fixed encoding, and each side rejects the kinds that it sends itself', () => {
   expect(
     [...requests, ...answers].map(message => toHex(encodeMessage(message)).replaceAll('0'.repeat(62), '…')),
   ).toMatchInlineSnapshot(`
@@ -115,7 +115,7 @@ test('[VAULT2] messages have their bytes, and neither side takes its own kind', 
   }
 });
 
-test('[VAULT2] changed bytes give a reason or a message, and limits hold', () => {
+test('[VAULT2] corrupted bytes decode to an error or a message, and limits hold', () => {
   const samples = fc.constantFrom(...[...requests, ...answers].map(encodeMessage));
   fc.assert(
     fc.property(samples, fc.nat(), fc.uint8Array({ maxLength: 12 }), (sample, at, noise) => {
@@ -172,7 +172,7 @@ test('[VAULT4] a file is taken in order and within the quota', () => {
   expect(refusalOf(put(file(2)), true, listing(...many), undefined)).toBe('quota');
 });
 
-test('[VAULT5] files are dropped only before a sound whole one', () => {
+test('[VAULT5] backup files are deleted only if a valid full backup follows them', () => {
   const kept = listing(file(1, true), file(2), file(3, true), file(4), file(5, true, true));
   const judged = [2, 3, 5, 6].map(n => refusalOf({ type: 'drop', before: nameOf(n) }, true, kept, undefined));
   expect(judged).toEqual(['no-such-file', undefined, 'no-such-file', 'no-such-file']);
@@ -181,7 +181,7 @@ test('[VAULT5] files are dropped only before a sound whole one', () => {
   expect(chainsOf([file(0), ...kept.files]).map(chain => chain.length)).toEqual([1, 2, 2]);
 });
 
-test('[VAULT7] one whole file, then what came since, and a whole one again when the chain is long and there is room', () => {
+test('[VAULT7] a full backup is followed by incremental ones, and by a full one again when the chain is long and there is room', () => {
   expect(planOf(listing(), undefined, own(1))).toEqual({ type: 'whole', fetchesFirst: false });
   const kept = listing(file(1, true), file(2));
   expect(planOf(kept, receipt(3, 1, 2), own(3))).toEqual({ type: 'nothing' });
@@ -192,7 +192,7 @@ test('[VAULT7] one whole file, then what came since, and a whole one again when 
   expect(planOf({ ...long, bytesMax: 15_000 }, receipt(3, ...numbers), own(4)).type).toBe('part');
 });
 
-test('[VAULT7] a tab that lags behind another takes nothing off the receipt', () => {
+test('[VAULT7] an upload by a lagging tab does not lower the recorded version vector', () => {
   const after = receiptAfter(
     receipt(3, 1),
     file(2),
@@ -248,7 +248,7 @@ test('[VAULT8] a chain in doubt is replaced, and what the device cannot vouch fo
 
 const entry: Entry = { key, owner, host: ana, mark: 'cc'.repeat(16), isRekeyed: false, former: [] };
 
-test('[VAULT10] an entry has its bytes, and its signature is for one space', () => {
+test('[VAULT10] a vault entry has its fixed encoding, and its signature is for one space', () => {
   const next = rekeyed(entry, new Uint8Array(32).fill(8), 'ee'.repeat(16));
   expect(toHex(encodeEntry(next))).toBe(
     `01${'08'.repeat(32)}${toHex(owner)}${ana}${'ee'.repeat(16)}0101${toHex(key)}`,

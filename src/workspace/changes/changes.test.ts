@@ -57,7 +57,7 @@ async function kimsChanges({ teacher: { runtime }, kim }: Class, spanMs = Infini
 }
 
 story(
-  '[WHO3] repairs, guests’ answers and opening a note are neither listed nor undone',
+  '[WHO3] merge repairs, guests’ answers and opening a note are neither listed nor undone',
   [],
   async members => {
     const { teacher, kim, pause, undoKim } = members;
@@ -138,7 +138,7 @@ story('[WHO4] the list has each action, and reads only the end of a long log', [
 });
 
 story(
-  '[WHO6] what they added stays if someone has booked it, voted for it or written in it',
+  '[WHO6] undoing a person keeps what they added if someone has booked it, voted for it or written in it',
   ['rest'],
   async ({ kim, bo, pause, undoKim }) => {
     const session = sessionOf(kim);
@@ -178,7 +178,7 @@ story(
 );
 
 story(
-  '[WHO8] an ended link, a removed answer and a dropped file are named, and stay so',
+  '[WHO8] a revoked link, a removed answer and a dropped file are listed, and not undone',
   ['rest'],
   async ({ teacher, kim, pause, undoKim }) => {
     const files = fileListIdOf(teacher.runtime.spaceId);
@@ -310,7 +310,7 @@ story('[WHO14] an undo covers no later edit, and a member cannot record one', ['
   expect(teacher.page.text()).toBe('Sorry. ');
 });
 
-story('[WHO13] taking an undo back keeps the word that someone has edited since', ['rest'], async members => {
+story('[WHO13] reverting an undo keeps the word that someone has edited since', ['rest'], async members => {
   const { teacher, kim, bo, pause, undoKim } = members;
   teacher.append('Bring the maps along');
   await pause();

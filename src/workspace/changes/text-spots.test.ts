@@ -83,7 +83,7 @@ const numberEdits = fc.array(
 
 for (const [suffix, numRuns, tags] of runs)
   test(
-    `[WHO12] a number holds what the last person left who is not undone${suffix}`,
+    `[WHO12] after an undo, a number has the value of the last author who was not undone${suffix}`,
     { tags: [...tags] },
     () =>
       fc.assert(
@@ -161,7 +161,7 @@ test.for([
   ['A\nB\nC', 'B\n', 'A', ' and more', 'A and more\nB\nC'],
   ['A\nB b\nC', 'B ', 'A', '\nNew', 'A\nNew\nB b\nC'],
 ] as const)(
-  '[WHO12] the spot of a word or line is both sides of the separator that is left: %j without %j',
+  '[WHO12] a deleted word or line is restored next to later typing on either side of the remaining separator: %j without %j',
   ([text, deleted, before, typed, expected]) => {
     const page = new Page(text);
     const from = text.indexOf(deleted);
@@ -292,7 +292,7 @@ for (const [suffix, numRuns, tags] of runs) {
   );
 
   test(
-    `[WHO12] [WHO13] an undo is taken back, although others wrote beside the price that it restored${suffix}`,
+    `[WHO12] [WHO13] an undo is reverted, although others wrote beside the price that it restored${suffix}`,
     { tags: [...tags] },
     () =>
       fc.assert(

@@ -16,7 +16,7 @@ test.each([
     expect(shownText(markdown.replaceAll('\n', end), { hasMarkers: true }).text).toBe(text);
 });
 
-test('positions follow the shown order of rows and columns, and pass competing versions', () => {
+test('positions follow the shown order of rows and columns, and skip conflicting versions', () => {
   const markdown = '| a | b |\n|-|-|\n| c | **d** |\n| e | f |';
   const shown = shownText(markdown, {
     orders: [{ from: 0, rows: [0, 2, 1], columns: [1, 0] }],
@@ -61,7 +61,7 @@ test.each([
   ['[Ana]: agreed', '\\[Ana]: agreed'],
   ['Thanks\n--\nAna', 'Thanks\n\\--\nAna'],
   ['C:\\_old', 'C:\\\\_old'],
-])('pasted %j gets the exceptions of typing', (text, markdown) => {
+])('pasted %j is escaped as typed text is', (text, markdown) => {
   expect(asTyped(text)).toBe(markdown);
 });
 

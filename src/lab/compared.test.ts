@@ -6,7 +6,7 @@ import { figuresOf } from './figures.ts';
 import { playAny } from './world/play-any.ts';
 
 test.for(engineNames)(
-  'in the comparison %s loses its own leader, and another device books',
+  'in the engine comparison %s loses its own leader, and another device books',
   { tags: 'rest' },
   async engine => {
     const original = playStory('leader-goes-home');

@@ -33,7 +33,7 @@ const played = {
   },
 } as unknown as Recording;
 
-test('figures count from the first step on, and each has its moment', () => {
+test('metrics count from the first step on, and each points to a moment of the run', () => {
   const figures = figuresOf(played).map(({ name, value, from }) => [name, value, from!.device, from!.atMs]);
   expect(figures).toEqual([
     ['answered', 2, 2, 8000],
@@ -54,15 +54,11 @@ test('a run without requests has no moments to show', () => {
   );
 });
 
-test(
-  'without a leader nothing is sent while nobody asks, and Tendermint needs most',
-  { tags: 'rest' },
-  () => {
-    const messagesOf = (engine: 'raft' | 'tendermint' | 'caspaxos') =>
-      figuresOf(playStory('no-leader', { rules: { group: { engine } } })).find(
-        ({ name }) => name === 'messages',
-      )!.value;
-    expect(messagesOf('caspaxos')).toBeLessThan(messagesOf('raft'));
-    expect(messagesOf('caspaxos')).toBeLessThan(messagesOf('tendermint'));
-  },
-);
+test('leaderless CASPaxos sends fewer messages than Raft and Tendermint', { tags: 'rest' }, () => {
+  const messagesOf = (engine: 'raft' | 'tendermint' | 'caspaxos') =>
+    figuresOf(playStory('no-leader', { rules: { group: { engine } } })).find(
+      ({ name }) => name === 'messages',
+    )!.value;
+  expect(messagesOf('caspaxos')).toBeLessThan(messagesOf('raft'));
+  expect(messagesOf('caspaxos')).toBeLessThan(messagesOf('tendermint'));
+});

@@ -59,7 +59,7 @@ function reachedFrom(
   return lit;
 }
 
-test('an event leads to what can be reached from it, and to nothing else', () => {
+test('an event’s effects are exactly the events reachable from it', () => {
   fc.assert(
     fc.property(recordings, recording => {
       const finder = new CauseFinder(recording);
@@ -72,7 +72,7 @@ test('an event leads to what can be reached from it, and to nothing else', () =>
   );
 });
 
-test('what an event led to was led to by that event', { tags: 'rest' }, () => {
+test('an event is among the causes of each of its effects', { tags: 'rest' }, () => {
   fc.assert(
     fc.property(recordings, recording => {
       const finder = new CauseFinder(recording);
@@ -93,7 +93,7 @@ test('what an event led to was led to by that event', { tags: 'rest' }, () => {
 });
 
 test(
-  'votes and the silence before them lead to a new leader, and nothing that is said later does',
+  'a new leader’s causes include the votes and the silence before them, and no later message',
   { tags: 'rest' },
   () => {
     const recording = playStory('leader-goes-home');

@@ -37,7 +37,7 @@ test('only a link with a protocol has version 2, so that released Labs open all 
   }
 });
 
-test('who opens a link has the same experiment, at the same moment', { tags: 'rest' }, () => {
+test('a link opens the same experiment, at the same moment', { tags: 'rest' }, () => {
   fc.assert(
     fc.property(moments, ([experiment, atMs]) => {
       expect(openLink(linkTo({ experiment, atMs, hash }))).toEqual({
@@ -105,7 +105,7 @@ function tenMinutes(): Experiment {
   return { ...experiment, steps };
 }
 
-test('what ships fits into 300 characters, and what a person does in ten minutes into 2,000', () => {
+test('links to built-in experiments fit into 300 characters, and ten minutes of a visitor’s steps into 2,000', () => {
   for (const { experiment } of stories)
     expect(linkTo({ experiment, atMs: 12_345, hash }).length).toBeLessThan(300);
   expect(linkTo({ experiment: tenMinutes(), atMs: 12_345, hash }).length).toBeLessThan(2000);

@@ -35,7 +35,7 @@ test('the receiver of a message knows what its sender knew, and nobody knows wha
   expect(events.filter(({ host, event }) => host === 'Ana' && event.includes('vote'))).toEqual([]);
 });
 
-test('a name that JSON writes otherwise is one host', () => {
+test('a name that JSON escapes is still one host', () => {
   const devices = ['A "quoted" \\ name', ...recording.experiment.devices.slice(1)];
   const events = readAsShiviz(shivizLog({ ...recording, experiment: { ...recording.experiment, devices } }));
   for (const { host, clock } of events) expect(clock).toHaveProperty([host]);

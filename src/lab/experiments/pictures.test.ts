@@ -20,7 +20,7 @@ const settingsOf = ({ controls = [] }: Story): readonly Settings[] =>
     );
 
 test.for(stories.filter(({ controls, devicesOf }) => controls !== undefined && devicesOf === undefined))(
-  'in $id nothing runs backwards, in any scene under any settings',
+  'in $id no monotonic value decreases, in any scene under any settings',
   { tags: 'slow' },
   story => {
     for (const change of new Set(scenesOf(story).map(scene => scene.change)))
@@ -31,7 +31,7 @@ test.for(stories.filter(({ controls, devicesOf }) => controls !== undefined && d
   },
 );
 
-test('the rule notices a commit index that falls without a crash', () => {
+test('the monotonicity check notices a commit index that falls without a crash', () => {
   const recording = playStory('log-repair');
   const last = recording.knowledge.at(-1)!;
   const knowledge = [...recording.knowledge, { ...last, committed: 1 }];

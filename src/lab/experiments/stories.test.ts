@@ -17,30 +17,36 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
   const { experiment } = story;
   const scenes = scenesOf(story);
 
-  test('runs as it did, keeps what it promises, and each scene has its picture', { tags: 'rest' }, () => {
-    const recording = playAny(experiment);
-    expect
-      .soft(
-        story.mustHappen.filter(({ isSo }) => !isSo(recording)).map(({ words }) => words),
-        recording.verdicts.at(-1)?.words,
-      )
-      .toEqual([]);
-    for (const [at, { atMs, highlight, change }] of scenes.entries()) {
-      const timeline = new Timeline(change === undefined ? recording : playAny(changed(experiment, change)));
-      if (change !== undefined)
-        expect.soft(fallsIn(timeline.recording, story.view), `scene ${at + 1}`).toEqual([]);
-      expect.soft(atMs, `scene ${at + 1}`).toBeGreaterThanOrEqual(timeline.recording.beginsMs);
-      expect.soft(atMs, `scene ${at + 1}`).toBeLessThanOrEqual(timeline.recording.endsMs);
+  test(
+    'runs as recorded, meets its stated expectations, and each scene has its diagram',
+    { tags: 'rest' },
+    () => {
+      const recording = playAny(experiment);
       expect
-        .soft(story.view?.panel?.(timeline, atMs) ?? timeline.blocks(atMs), `the panel of scene ${at + 1}`)
-        .not.toEqual([]);
-      if (highlight !== undefined)
-        expect.soft(highlightedIn(story, at, timeline), `what scene ${at + 1} highlights`).not.toEqual([]);
-    }
-    expect.soft(fallsIn(recording, story.view)).toEqual([]);
-    expect.soft(opaqueIn(recording)).toEqual([]);
-    expect(recording.hash).toBe(story.hash);
-  });
+        .soft(
+          story.mustHappen.filter(({ isSo }) => !isSo(recording)).map(({ words }) => words),
+          recording.verdicts.at(-1)?.words,
+        )
+        .toEqual([]);
+      for (const [at, { atMs, highlight, change }] of scenes.entries()) {
+        const timeline = new Timeline(
+          change === undefined ? recording : playAny(changed(experiment, change)),
+        );
+        if (change !== undefined)
+          expect.soft(fallsIn(timeline.recording, story.view), `scene ${at + 1}`).toEqual([]);
+        expect.soft(atMs, `scene ${at + 1}`).toBeGreaterThanOrEqual(timeline.recording.beginsMs);
+        expect.soft(atMs, `scene ${at + 1}`).toBeLessThanOrEqual(timeline.recording.endsMs);
+        expect
+          .soft(story.view?.panel?.(timeline, atMs) ?? timeline.blocks(atMs), `the panel of scene ${at + 1}`)
+          .not.toEqual([]);
+        if (highlight !== undefined)
+          expect.soft(highlightedIn(story, at, timeline), `what scene ${at + 1} highlights`).not.toEqual([]);
+      }
+      expect.soft(fallsIn(recording, story.view)).toEqual([]);
+      expect.soft(opaqueIn(recording)).toEqual([]);
+      expect(recording.hash).toBe(story.hash);
+    },
+  );
 
   // A variant with a planted bug needs other code: scripts/plants/lab.test.mjs runs it.
   test.each(story.tries.filter(({ change }) => change.rules?.plant === undefined))(
@@ -101,7 +107,7 @@ test.each([1500, 2000, 2500, 3000, 3500, 4000])(
 );
 
 test(
-  'no fallacy’s network is faster than the perfect one, and all begin with the same leader',
+  'no network in the fallacies story is faster than the perfect one, and all begin with the same leader',
   { tags: 'slow' },
   () => {
     const { experiment, view } = storyOf('eight-beliefs');

@@ -7,7 +7,7 @@ const says = (atMs: number, from: number, state: 'held' | 'whole'): readonly Ste
   [0, 1, 2].filter(to => to !== from).map(to => ({ atMs, type: 'link', from, to, state, bothWays: false }));
 
 test.each([50, 400, 1100])(
-  'a visitor who takes %d ms keeps them undecided as well',
+  'a visitor who reacts after %d ms can still keep the proposers from deciding',
   { tags: 'rest' },
   slowMs => {
     let steps: readonly Step[] = [];

@@ -22,7 +22,7 @@ const shown = (clock: (typeof clockNames)[number]) =>
     [isAfter ? 'then' : 'and', writing.device, stamp, ...(isWrong ? ['wrong'] : [])].join(' '),
   );
 
-test('a wall clock puts an answer before its question; the others do not, and only the vector leaves open what is', () => {
+test('a wall clock orders an answer before its question; logical clocks do not, and only the vector clock shows concurrency', () => {
   expect(Object.fromEntries(clockNames.map(clock => [clock, shown(clock)]))).toEqual({
     'wall clock': ['and 1 7.0 wrong', 'then 2 8.0', 'then 0 65.0'],
     Lamport: ['and 0 1', 'then 2 1', 'then 1 2'],

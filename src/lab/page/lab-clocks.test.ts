@@ -54,6 +54,6 @@ test(
   },
 );
 
-test('of a single writing there is no order', async () => {
+test('a single write shows no ordering', async () => {
   expect((await open(6000)).renderRoot.textContent.trim()).toBe('');
 });

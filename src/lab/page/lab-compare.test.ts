@@ -53,7 +53,7 @@ test.each([
   expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
 });
 
-test('by keys alone one opens the table, and the moment of a figure', { tags: 'slow' }, async () => {
+test('the keyboard alone opens the table, and the moment behind a metric', { tags: 'slow' }, async () => {
   const compare = await open();
   const opened = new Promise<HTMLElementEventMap['play-opened']['detail']>(resolve => {
     compare.addEventListener('play-opened', ({ detail }) => resolve(detail), { once: true });
@@ -70,7 +70,7 @@ test('by keys alone one opens the table, and the moment of a figure', { tags: 's
   expect(page.getByRole('dialog').query()).toBeNull();
 });
 
-test('each engine has a row, with what its people were answered', { tags: 'rest' }, async () => {
+test('each engine has a row, with the answers that its clients got', { tags: 'rest' }, async () => {
   await open();
   await userEvent.click(trigger());
   await whole();

@@ -45,19 +45,23 @@ describe.each([
   );
 });
 
-test('one is the network: what a device says is held back, and let go', { tags: 'rest' }, async () => {
-  await open('you-are-the-network', 4000);
-  await userEvent.click(page.getByRole('button', { name: /^Cleo / }));
-  await userEvent.click(page.getByRole('button', { name: 'Hold back its messages' }));
-  const steps = () => played.at(-1)?.steps.filter(({ atMs }) => atMs === 4000);
-  const says = (state: string) =>
-    [0, 1].map(to => ({ atMs: 4000, type: 'link', from: 2, to, state, bothWays: false }));
-  await expect.poll(steps).toEqual(says('held'));
-  await expect.element(page.getByRole('button', { name: 'Release its messages' })).toBeVisible();
-});
+test(
+  'the visitor acts as the network: a device’s messages are held back, and released',
+  { tags: 'rest' },
+  async () => {
+    await open('you-are-the-network', 4000);
+    await userEvent.click(page.getByRole('button', { name: /^Cleo / }));
+    await userEvent.click(page.getByRole('button', { name: 'Hold back its messages' }));
+    const steps = () => played.at(-1)?.steps.filter(({ atMs }) => atMs === 4000);
+    const says = (state: string) =>
+      [0, 1].map(to => ({ atMs: 4000, type: 'link', from: 2, to, state, bothWays: false }));
+    await expect.poll(steps).toEqual(says('held'));
+    await expect.element(page.getByRole('button', { name: 'Release its messages' })).toBeVisible();
+  },
+);
 
 test(
-  'what one knows is said in the words of the engine, each with its meaning',
+  'a device’s state is shown in the engine’s own terms, each with its definition',
   { tags: 'rest' },
   async () => {
     await open('epoch-begins', 12_480);

@@ -69,7 +69,7 @@ test('the switch takes the bug out, and plants it again', { tags: 'rest' }, asyn
 });
 
 test(
-  'a hunt says how far it is, can be stopped, and shows the least schedule that it found',
+  'a bug search shows its progress, can be stopped, and shows the smallest failing schedule that it found',
   { tags: 'rest' },
   async () => {
     const { part, hunts } = await open();
@@ -101,7 +101,7 @@ test(
   },
 );
 
-test('who goes to another bug or another page ends the hunt', { tags: 'rest' }, async () => {
+test('going to another bug or another page ends the search', { tags: 'rest' }, async () => {
   const { part, hunts } = await open();
   await userEvent.click(button('Let the machine hunt'));
   part.bug = bugs[1];
@@ -112,7 +112,7 @@ test('who goes to another bug or another page ends the hunt', { tags: 'rest' }, 
   expect(hunts[1]!.isStopped).toBe(true);
 });
 
-test('why a hunt failed is said', async () => {
+test('a failed bug search shows the reason', async () => {
   const { hunts } = await open();
   await userEvent.click(button('Let the machine hunt'));
   hunts[0]!.listener.failed('its code did not load');

@@ -90,19 +90,23 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
 });
 
 describe('by keys alone', () => {
-  test('arrows move the moment, points step from event to event', { tags: 'rest' }, async () => {
-    await open();
-    const slider = moment();
-    (slider.element() as HTMLElement).focus();
-    await userEvent.keyboard('{ArrowLeft}{Shift>}{ArrowLeft}{/Shift}');
-    await expect.element(slider).toHaveAttribute('aria-valuenow', '11.89');
-    await userEvent.keyboard('{Home}.');
-    await expect.element(slider).not.toHaveAttribute('aria-valuenow', '3.00');
-    await userEvent.keyboard('{End}');
-    await expect.element(slider).toHaveAttribute('aria-valuenow', '20.00');
-  });
+  test(
+    'arrow keys move the time, and the period key steps from event to event',
+    { tags: 'rest' },
+    async () => {
+      await open();
+      const slider = moment();
+      (slider.element() as HTMLElement).focus();
+      await userEvent.keyboard('{ArrowLeft}{Shift>}{ArrowLeft}{/Shift}');
+      await expect.element(slider).toHaveAttribute('aria-valuenow', '11.89');
+      await userEvent.keyboard('{Home}.');
+      await expect.element(slider).not.toHaveAttribute('aria-valuenow', '3.00');
+      await userEvent.keyboard('{End}');
+      await expect.element(slider).toHaveAttribute('aria-valuenow', '20.00');
+    },
+  );
 
-  test('one parts them by names, and cuts a link one way', { tags: 'slow' }, async () => {
+  test('the visitor partitions devices by name, and cuts a link one way', { tags: 'slow' }, async () => {
     await open();
     await userEvent.click(page.getByRole('button', { name: 'Partition' }));
     expect(focused()?.matches('input')).toBe(true);
@@ -186,7 +190,7 @@ test.for(['Experiments', 'Partition'])('%s takes the focus before the next key c
   expect((trigger.getRootNode() as ShadowRoot).activeElement?.localName).toBe('input');
 });
 
-test('a line drawn over the map parts who is on either side', async () => {
+test('a line drawn over the map partitions the devices on either side', async () => {
   const lab = await open();
   const map = lab.renderRoot.querySelector('lab-map')!;
   // Where the devices stand is known once the map has a size.
@@ -217,23 +221,27 @@ test('a line drawn over the map parts who is on either side', async () => {
   });
 });
 
-test('on a device that is opened one writes and books, and each is a step', { tags: 'rest' }, async () => {
-  await open();
-  await userEvent.click(device('Eli'));
-  const paper = page.getByRole('textbox', { name: 'Eli’s page' });
-  await expect.element(paper).toHaveValue(experiment.text);
-  await userEvent.click(paper);
-  await userEvent.keyboard('{Control>}{Home}{/Control}N');
-  await expect
-    .poll(lastStep)
-    .toEqual({ type: 'write', atMs: 12_000, device: 4, at: 0, remove: 0, insert: 'N' });
-  await userEvent.click(page.getByRole('button', { name: 'Book 11:00' }));
-  await expect
-    .poll(() => played.at(-1)?.steps.find(step => step.type === 'book' && step.device === 4))
-    .toMatchObject({ place: '11:00' });
-});
+test(
+  'the visitor writes and books on an opened device, and each action is a step',
+  { tags: 'rest' },
+  async () => {
+    await open();
+    await userEvent.click(device('Eli'));
+    const paper = page.getByRole('textbox', { name: 'Eli’s page' });
+    await expect.element(paper).toHaveValue(experiment.text);
+    await userEvent.click(paper);
+    await userEvent.keyboard('{Control>}{Home}{/Control}N');
+    await expect
+      .poll(lastStep)
+      .toEqual({ type: 'write', atMs: 12_000, device: 4, at: 0, remove: 0, insert: 'N' });
+    await userEvent.click(page.getByRole('button', { name: 'Book 11:00' }));
+    await expect
+      .poll(() => played.at(-1)?.steps.find(step => step.type === 'book' && step.device === 4))
+      .toMatchObject({ place: '11:00' });
+  },
+);
 
-test('the pictures and their tables tell the same, and one chooses in either', { tags: 'rest' }, async () => {
+test('the diagrams and their tables agree, and either can be used to select', { tags: 'rest' }, async () => {
   await open();
   const [ofMap, ofLoom] = [0, 1].map(n => page.getByRole('button', { name: 'As a table' }).nth(n)) as [
     Locator,

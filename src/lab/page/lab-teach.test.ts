@@ -75,7 +75,7 @@ test.each([
 });
 
 test(
-  'on a projector one votes, then sees which answer is right, and parts them by a line',
+  'on a projector the class votes, sees the right answer, and partitions the devices by a line',
   { tags: 'rest' },
   async () => {
     const { lab, played } = await onWall();

@@ -4,7 +4,7 @@ import { cutBetween, haveRoom, partitionBy, positionsOf } from './map-layout.ts'
 const size = { width: 800, height: 500 };
 const places = positionsOf(5, size);
 
-test('a line from above to below parts who stands on the left from the others', () => {
+test('a vertical line separates the devices on the left from the others', () => {
   const stroke = [
     { x: 330, y: 120 },
     { x: 345, y: 260 },
@@ -16,7 +16,7 @@ test('a line from above to below parts who stands on the left from the others', 
   ]);
 });
 
-test('a short line parts as if it went on at both ends', () => {
+test('a short line partitions as if it were extended at both ends', () => {
   const stroke = [
     { x: 340, y: 250 },
     { x: 340, y: 280 },
@@ -27,7 +27,7 @@ test('a short line parts as if it went on at both ends', () => {
   ]);
 });
 
-test('a ring parts who is in it', () => {
+test('a ring separates the devices inside it', () => {
   const { x, y } = places[3]!;
   const ring = Array.from({ length: 24 }, (_, at) => {
     const angle = (at / 24) * 2 * Math.PI;
@@ -36,7 +36,7 @@ test('a ring parts who is in it', () => {
   expect(partitionBy(ring, places)).toEqual([[0, 1, 2, 4], [3]]);
 });
 
-test('a line beside everybody parts nobody', () => {
+test('a line beside all devices separates none', () => {
   const stroke = [
     { x: 20, y: 20 },
     { x: 20, y: 400 },
@@ -44,7 +44,7 @@ test('a line beside everybody parts nobody', () => {
   expect(partitionBy(stroke, places)).toBeUndefined();
 });
 
-test('between two groups of neighbours there is a line, which parts them; between others none', () => {
+test('a line separates two groups of neighbouring devices; other groups get no line', () => {
   const line = cutBetween([2, 3, 4], places, size)!;
   expect(partitionBy(line, places)).toEqual([
     [0, 1],
@@ -53,7 +53,7 @@ test('between two groups of neighbours there is a line, which parts them; betwee
   expect(cutBetween([0, 2], places, size)).toBeUndefined();
 });
 
-test('of words that would lie over each other, or over a device, the first alone are shown', () => {
+test('of labels that would overlap each other or a device, only the first is shown', () => {
   const words = [
     { x: 300, y: 200, text: 'append 9' },
     { x: 306, y: 203, text: 'append 9' },

@@ -33,7 +33,7 @@ test('what a visitor does is a step at the moment shown, among those that are pl
   expect(stage.isPlaying).toBe(true);
 });
 
-test('time waits for what comes of a step', async () => {
+test('playback waits for the result of a step', async () => {
   const { stage, played } = staged(9000);
   stage.act({ type: 'heal' });
   stage.tick(1000);
@@ -60,7 +60,7 @@ test('letters typed one after the other are one step, also where one is taken ba
   stage.pause();
 });
 
-test('branching drops what was planned, and keeps what came of it to compare with', async () => {
+test('branching drops the planned steps, and keeps their outcome for comparison', async () => {
   const { stage, played } = staged(9500);
   const before = stage.timeline;
   stage.branch();
@@ -71,7 +71,7 @@ test('branching drops what was planned, and keeps what came of it to compare wit
   expect(stage.timeline).not.toBe(before);
 });
 
-test('one steps to an event and is told which, and what is chosen stays so', () => {
+test('stepping to an event announces it, and the selection stays', () => {
   const { stage } = staged(9400);
   stage.step(1);
   expect([stage.ms, stage.reached?.type, stage.chosen]).toEqual([9500, 'knot', undefined]);
@@ -87,7 +87,7 @@ test('a step that cannot run is reported, and is no part of the experiment', asy
   expect(stage.experiment).toBe(recording.experiment);
 });
 
-test('only the answer to the last step counts', async () => {
+test('only the simulation result for the latest step is used', async () => {
   const { stage, played } = staged(9000);
   stage.act({ type: 'kill', device: 0 });
   stage.act({ type: 'kill', device: 1 });

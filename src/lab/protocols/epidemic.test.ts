@@ -22,13 +22,13 @@ test.for([100, 1000, 10_000])(
   },
 );
 
-test('so do the figures that the story shows', { tags: 'rest' }, () => {
+test('the story’s figures for push gossip are within two rounds of log₂ N + ln N', { tags: 'rest' }, () => {
   const shown = finalRows(playStory('gossip'), 1);
   for (const count of [100, 1000, 10_000])
     expect(Math.abs(Number(shown.get(count.toLocaleString('en'))) - expected(count))).toBeLessThan(2);
 });
 
-test('by push, those who know at most double in a round', () => {
+test('with push gossip, the number of informed members at most doubles in a round', () => {
   const counts = spread(500, { fanout: 1, mode: 'push' }, new SeededRandom('doubling'));
   expect(counts.filter((count, round) => count > 2 * (counts[round - 1] ?? 1))).toEqual([]);
   expect(counts.at(-1)).toBe(500);

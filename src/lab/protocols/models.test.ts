@@ -5,7 +5,7 @@ import { separations, type Separation } from '../experiments/model-map.ts';
 import { judgeModels } from './models.ts';
 
 // The story's "Try it" variants show that no edge can be reversed.
-test('every edge of the map is an implication', { tags: 'rest' }, () => {
+test('every edge in the map of consistency models is an implication', { tags: 'rest' }, () => {
   const edges = Object.values<Separation>(separations).flatMap(separation => separation.edges);
   for (let seed = 0; seed < 400; seed++) {
     const random = new SeededRandom(`map ${seed}`);

@@ -88,7 +88,7 @@ const plays = fc.tuple(
 );
 
 test(
-  'under any settings and steps Raft is safe, nothing runs backwards, and the link holds the run',
+  'under any settings and steps Raft is safe, no monotonic value decreases, and the link reproduces the run',
   { tags: 'rest' },
   () => {
     fc.assert(

@@ -73,7 +73,7 @@ test('a run that branches from another equals the same run from the beginning', 
   );
 });
 
-test('it begins when all know who leads, and have the page', { tags: 'rest' }, () => {
+test('a run begins when all devices know the leader and have the page', { tags: 'rest' }, () => {
   const recording = played();
   for (const device of [0, 1, 2]) {
     const { leader, text, voters, reachable, isUp } = knownAt(recording, device, recording.beginsMs + 500);
@@ -87,7 +87,7 @@ test('it begins when all know who leads, and have the page', { tags: 'rest' }, (
   }
 });
 
-test('of two who book one place one has it, and the other is told who', { tags: 'rest' }, () => {
+test('of two who book one place, one gets it, and the other is told who', { tags: 'rest' }, () => {
   const { bookings, endsMs } = played(
     { atMs: 5000, type: 'book', device: 1, place },
     { atMs: 5010, type: 'book', device: 2, place },
@@ -101,18 +101,24 @@ test('of two who book one place one has it, and the other is told who', { tags: 
   ]);
 });
 
-test('what was cancelled another may have, and that is no second owner', { tags: 'rest' }, () => {
-  const { bookings, verdicts, endsMs } = played(
-    { atMs: 5000, type: 'book', device: 1, place },
-    { atMs: 7000, type: 'cancel', device: 1, place },
-    { atMs: 9000, type: 'book', device: 2, place },
-  );
-  expect(bookings.find(({ state, untilMs }) => state === 'confirmed' && untilMs === endsMs)!.device).toBe(2);
-  expect(verdicts.at(-1)!.words).toBe('One owner at every moment.');
-});
+test(
+  'a cancelled place can be booked by another device, which is not a double booking',
+  { tags: 'rest' },
+  () => {
+    const { bookings, verdicts, endsMs } = played(
+      { atMs: 5000, type: 'book', device: 1, place },
+      { atMs: 7000, type: 'cancel', device: 1, place },
+      { atMs: 9000, type: 'book', device: 2, place },
+    );
+    expect(bookings.find(({ state, untilMs }) => state === 'confirmed' && untilMs === endsMs)!.device).toBe(
+      2,
+    );
+    expect(verdicts.at(-1)!.words).toBe('One owner at every moment.');
+  },
+);
 
 test(
-  'a page that was killed has its vote, its log and its words again; a wiped one is another device',
+  'a crashed device restarts with its vote, its log and its text; a wiped one is a new device',
   { tags: 'rest' },
   () => {
     const kill = { atMs: 6000, type: 'kill', device: 1 } as const;

@@ -3,7 +3,7 @@ import { DiagramScale } from './scale.ts';
 
 const range = { beginsMs: 3000, endsMs: 20_000, left: 80, right: 1380 };
 
-test('the moment stays under the pointer that drags it, wherever the lens is', () => {
+test('the current time stays under the pointer that drags it, wherever the zoom lens is', () => {
   for (const x of [80, 300, 730, 1379, 1380]) {
     const ms = new DiagramScale(range, 9000).momentAt(x);
     expect(new DiagramScale(range, ms).xOf(ms)).toBeCloseTo(x, 6);
@@ -24,7 +24,7 @@ test('time never runs backwards, and what is drawn at a place is found there', (
   }
 });
 
-test('without a lens all of time has one scale', () => {
+test('without a zoom lens the time scale is uniform', () => {
   const scale = new DiagramScale(range, 11_000, true);
   for (const ms of [3000, 10_990, 11_010, 20_000])
     expect(scale.xOf(ms)).toBeCloseTo(80 + (1300 * (ms - 3000)) / 17_000, 6);

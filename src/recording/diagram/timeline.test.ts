@@ -4,7 +4,7 @@ import { Timeline } from './timeline.ts';
 
 const timeline = new Timeline(recording);
 
-test('at every moment it says what is known, reported and partitioned then', () => {
+test('at every moment the timeline gives the devices’ state, the reports and the partitions', () => {
   expect(timeline.knowledge(2, 9799)?.role).toBe('follower');
   expect(timeline.knowledge(2, 9800)?.role).toBe('leader');
   expect(timeline.leader(9799)).toBe(1);
@@ -34,7 +34,7 @@ test('a message is under way until it arrives, and a lost one no farther than ha
   expect(at(9600)).toEqual([]);
 });
 
-test('one steps from event to event, and what is hidden is passed over', () => {
+test('stepping goes from event to event, and skips hidden ones', () => {
   const votes = new Set(['vote'] as const);
   const asked = timeline.next(9400, votes);
   expect(asked).toMatchObject({ type: 'knot', atMs: 9500 });

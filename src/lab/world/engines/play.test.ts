@@ -73,7 +73,7 @@ test.each(['tendermint', 'pbft'] as const)(
   },
 );
 
-test.each(engineNames)('%s: of two who want one place one has it, and the other is told who', engine => {
+test.each(engineNames)('%s: of two who book one place, one gets it, and the other is told who', engine => {
   const recording = played(
     engine,
     { atMs: 4000, type: 'book', device: 0, place },
@@ -85,7 +85,7 @@ test.each(engineNames)('%s: of two who want one place one has it, and the other 
   expect(recording.work!.requests.map(({ answeredMs }) => answeredMs !== undefined)).toEqual([true, true]);
 });
 
-test.each(engineNames)('%s: what was given back another may have', engine => {
+test.each(engineNames)('%s: a cancelled place can be booked by another device', engine => {
   const recording = played(
     engine,
     { atMs: 4000, type: 'book', device: 0, place },
@@ -96,47 +96,53 @@ test.each(engineNames)('%s: what was given back another may have', engine => {
   expect(recording.verdicts.at(-1)!.words).toBe('One owner at every moment.');
 });
 
-test.each(engineNames)('%s: who asked and was killed asks again, and a full disk makes one wait', engine => {
-  const killed = played(
-    engine,
-    { atMs: 4000, type: 'book', device: 1, place },
-    { atMs: 4001, type: 'kill', device: 1 },
-    { atMs: 6000, type: 'start', device: 1 },
-  );
-  expect(toldAt(killed, 1, 5000)).toBeUndefined();
-  expect(toldAt(killed, 1, 14_000)).toBe('Confirmed');
+test.each(engineNames)(
+  '%s: a device that crashed after a request repeats it, and a full disk delays one',
+  engine => {
+    const killed = played(
+      engine,
+      { atMs: 4000, type: 'book', device: 1, place },
+      { atMs: 4001, type: 'kill', device: 1 },
+      { atMs: 6000, type: 'start', device: 1 },
+    );
+    expect(toldAt(killed, 1, 5000)).toBeUndefined();
+    expect(toldAt(killed, 1, 14_000)).toBe('Confirmed');
 
-  const everywhere = (full: boolean, atMs: number) =>
-    [0, 1, 2, 3].map((device): Step => ({ atMs, type: 'disk', device, full }));
-  const full = played(
-    engine,
-    ...everywhere(true, 4000),
-    { atMs: 4100, type: 'book', device: 1, place },
-    ...everywhere(false, 7000),
-  );
-  expect(toldAt(full, 1, 6999)).toBe('Requesting…');
-  expect(toldAt(full, 1, 14_000)).toBe('Confirmed');
-});
+    const everywhere = (full: boolean, atMs: number) =>
+      [0, 1, 2, 3].map((device): Step => ({ atMs, type: 'disk', device, full }));
+    const full = played(
+      engine,
+      ...everywhere(true, 4000),
+      { atMs: 4100, type: 'book', device: 1, place },
+      ...everywhere(false, 7000),
+    );
+    expect(toldAt(full, 1, 6999)).toBe('Requesting…');
+    expect(toldAt(full, 1, 14_000)).toBe('Confirmed');
+  },
+);
 
-test.each(engineNames)('%s: what is held back comes when it is let go, and nothing is lost', engine => {
-  const hold = (state: 'held' | 'whole', atMs: number) =>
-    [0, 1, 2].map((from): Step => ({ atMs, type: 'link', from, to: 3, state, bothWays: true }));
-  const recording = played(
-    engine,
-    ...hold('held', 4000),
-    { atMs: 4100, type: 'book', device: 3, place },
-    ...hold('whole', 5000),
-  );
-  const held = recording.messages.filter(
-    ({ from, to, sentMs }) => (from === 3 || to === 3) && sentMs > 4000 && sentMs < 4900,
-  );
-  expect(held.length).toBeGreaterThan(0);
-  expect(held.every(({ arrivedMs = 0 }) => arrivedMs >= 5000)).toBe(true);
-  expect(toldAt(recording, 3, 4900)).toBe('Requesting…');
-  expect(toldAt(recording, 3, 14_000)).toBe('Confirmed');
-});
+test.each(engineNames)(
+  '%s: held-back messages arrive when they are released, and nothing is lost',
+  engine => {
+    const hold = (state: 'held' | 'whole', atMs: number) =>
+      [0, 1, 2].map((from): Step => ({ atMs, type: 'link', from, to: 3, state, bothWays: true }));
+    const recording = played(
+      engine,
+      ...hold('held', 4000),
+      { atMs: 4100, type: 'book', device: 3, place },
+      ...hold('whole', 5000),
+    );
+    const held = recording.messages.filter(
+      ({ from, to, sentMs }) => (from === 3 || to === 3) && sentMs > 4000 && sentMs < 4900,
+    );
+    expect(held.length).toBeGreaterThan(0);
+    expect(held.every(({ arrivedMs = 0 }) => arrivedMs >= 5000)).toBe(true);
+    expect(toldAt(recording, 3, 4900)).toBe('Requesting…');
+    expect(toldAt(recording, 3, 14_000)).toBe('Confirmed');
+  },
+);
 
-test('each engine says what it is in its own words', { tags: 'rest' }, () => {
+test('each engine describes its state in its own terms', { tags: 'rest' }, () => {
   const saysOf = (engine: EngineName) => {
     const { knowledge, messages } = played(engine, { atMs: 4000, type: 'book', device: 0, place });
     const { own } = knowledge.at(-1)!;

@@ -240,7 +240,7 @@ describe('undo by gesture', () => {
     ]);
   });
 
-  test('a step that was never ended ends with the next step or undo, and a late end does nothing', async () => {
+  test('an undo step that was never ended ends with the next step or undo, and a late end does nothing', async () => {
     const board = await alone<{ count: number }>();
     const add = () => board.counter('count').add(1);
     const late = board.beginUndoStep();
@@ -257,7 +257,7 @@ describe('undo by gesture', () => {
     expect(board.toJSON().count).toBe(2);
   });
 
-  test('edits that are left out are not undone, and leave what can be redone', async () => {
+  test('edits excluded from undo are not undone, and keep the redo stack', async () => {
     const board = await alone<{ notes: Note[]; view: { zoom: number } }>();
     board.withoutUndo(() => board.collection('notes').add({ x: 0, y: 0 }));
     expect(board.canUndo).toBe(false);

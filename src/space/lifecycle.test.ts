@@ -73,36 +73,44 @@ test(
   },
 );
 
-test('a removed device says so, and what needs the others rejects', { tags: 'rest' }, async () => {
-  const { ana, bo } = await pair();
-  await ana.store.lock('printer');
-  const waiting = expect(bo.store.lock('printer')).rejects.toMatchObject({ reason: 'removed' });
-  const status = vi.fn();
-  bo.onStatus(({ removed }) => status(removed));
-  await ana.locks.lock({ stay: [], name: 'Ana' });
-  await waiting;
-  await vi.waitFor(() => expect(status).toHaveBeenLastCalledWith(true), soon);
-  await bo.close();
-  const again = await open('bo', { link: bo.link });
-  expect(again.status.removed).toBe(true);
-  await expect(again.store.transact(tx => tx.put('count', 2))).rejects.toMatchObject({ reason: 'removed' });
-  expect(await again.store.get('count', { consistency: 'sequential' })).toBe(1);
-  await expect(again.whenDelivered()).rejects.toMatchObject({ reason: 'removed' });
-});
+test(
+  'a removed device reports its removal, and calls that need other members reject',
+  { tags: 'rest' },
+  async () => {
+    const { ana, bo } = await pair();
+    await ana.store.lock('printer');
+    const waiting = expect(bo.store.lock('printer')).rejects.toMatchObject({ reason: 'removed' });
+    const status = vi.fn();
+    bo.onStatus(({ removed }) => status(removed));
+    await ana.locks.lock({ stay: [], name: 'Ana' });
+    await waiting;
+    await vi.waitFor(() => expect(status).toHaveBeenLastCalledWith(true), soon);
+    await bo.close();
+    const again = await open('bo', { link: bo.link });
+    expect(again.status.removed).toBe(true);
+    await expect(again.store.transact(tx => tx.put('count', 2))).rejects.toMatchObject({ reason: 'removed' });
+    expect(await again.store.get('count', { consistency: 'sequential' })).toBe(1);
+    await expect(again.whenDelivered()).rejects.toMatchObject({ reason: 'removed' });
+  },
+);
 
-test('a folder that was moved goes on deciding, and a mere copy does not', { tags: 'rest' }, async () => {
-  const ana = await open('ana');
-  await ana.store.transact(tx => tx.put('count', 1));
-  await ana.close();
-  for (const to of ['copy', 'moved']) await cp(folderOf('ana'), folderOf(to), { recursive: true });
-  const options = { link: ana.link, signaling: [] };
-  const [copy, moved] = [await open('copy', options), await open('moved', { ...options, moved: true })];
-  await moved.store.transact(tx => tx.put('count', Number(tx.get('count')) + 1));
-  expect(await moved.store.get('count')).toBe(2);
-  await expect(copy.store.get('count', { signal: AbortSignal.timeout(1000) })).rejects.toMatchObject({
-    reason: 'unavailable',
-  });
-});
+test(
+  'a data folder that was moved keeps its Raft vote, and a copy of one does not',
+  { tags: 'rest' },
+  async () => {
+    const ana = await open('ana');
+    await ana.store.transact(tx => tx.put('count', 1));
+    await ana.close();
+    for (const to of ['copy', 'moved']) await cp(folderOf('ana'), folderOf(to), { recursive: true });
+    const options = { link: ana.link, signaling: [] };
+    const [copy, moved] = [await open('copy', options), await open('moved', { ...options, moved: true })];
+    await moved.store.transact(tx => tx.put('count', Number(tx.get('count')) + 1));
+    expect(await moved.store.get('count')).toBe(2);
+    await expect(copy.store.get('count', { signal: AbortSignal.timeout(1000) })).rejects.toMatchObject({
+      reason: 'unavailable',
+    });
+  },
+);
 
 test(
   'newcomers who have only signed their names for each other are not synced',

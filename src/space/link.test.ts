@@ -14,13 +14,13 @@ test('a link leads to the app beside the first server, names the others, and is 
   expect(invitationOf(linkOf(encodeLinkFragment(secret), signaling)).secret).toEqual(secret);
 });
 
-test('what an address has beyond its place gets into no link, and a fragment alone names no server', () => {
+test('a link takes only the location from a server address, and a fragment alone names no server', () => {
   expect(beforeSecret(['ws://a:81/signal?token=1', 'ws://b/signal?token=2'])).toBe('http://a:81/s');
   expect(beforeSecret(['ws://a/some/where'])).toBe('http://a/s');
   expect(serversOf(linkOf(encodeLinkFragment(secret), []))).toEqual([]);
 });
 
-test('a vault’s keep link is no link of a space, rather than a newer one', () => {
+test('a backup vault’s link is refused as not a space link, rather than as a newer version', () => {
   const keep = encodeKeepFragment({ key: secret, owner: secret });
   expect(() => invitationOf(`#${keep}`)).toThrow(expect.objectContaining({ reason: 'link' }));
 });

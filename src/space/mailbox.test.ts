@@ -150,7 +150,7 @@ test(
 );
 
 test(
-  '[MAIL6] a guest gets a history of several megabytes, in whatever order it is listed',
+  '[MAIL6] a new device gets a history of several megabytes, in whatever order it is listed',
   { tags: 'slow', timeout: 120_000 },
   async () => {
     const ana = await visit('ana');
@@ -174,7 +174,7 @@ test(
   },
 );
 
-test('[MAIL12] switching it off reaches the others, and nothing is uploaded after that', async () => {
+test('[MAIL12] switching the mailbox off reaches the other devices, and nothing is uploaded after that', async () => {
   const ana = await visit('ana');
   const { link } = ana;
   await ana.mailbox.sync();

@@ -16,7 +16,7 @@ test('the manual shows the examples as they are, and no other code', async () =>
 });
 
 test.each(programs)(
-  '%s runs as it stands, says what it says it says, and ends',
+  '%s runs unchanged, prints the documented output, and exits',
   { tags: 'slow' },
   async name => {
     const says = /console\.log\(.*\); \/\/ (.*)/.exec(await textOf(`examples/${name}`))?.[1];

@@ -8,7 +8,7 @@ describe('over WebRTC', () => {
   const spaces = useSpaces();
 
   test(
-    'members have a state, phi and a round trip, and the switches part and rejoin them',
+    'members report a state, a phi suspicion level and a round-trip time, and network switches partition and rejoin them',
     { tags: 'rest' },
     async () => {
       const ana = await spaces.open('ana', { store: false });

@@ -10,46 +10,50 @@ const { open, folderOf } = useSpaces();
 const opened = (name: string, link?: string) =>
   open(name, { store: false, ...(link !== undefined && { link }) });
 
-test('what one writes the other has, by the same names, and both say so', { tags: 'rest' }, async () => {
-  const ana = await opened('ana');
-  const todo = ana.document('todo');
-  todo.transact(() => {
-    todo.map('items').set('milk', true);
-    todo.map('items').set('bread', false);
-  });
-  todo.text('notes').insert(0, 'From the market');
-  ana.presence.set({ name: 'Ana', colour: 3 });
+test(
+  'what one Node process writes reaches the other under the same names, and both report it',
+  { tags: 'rest' },
+  async () => {
+    const ana = await opened('ana');
+    const todo = ana.document('todo');
+    todo.transact(() => {
+      todo.map('items').set('milk', true);
+      todo.map('items').set('bread', false);
+    });
+    todo.text('notes').insert(0, 'From the market');
+    ana.presence.set({ name: 'Ana', colour: 3 });
 
-  const bo = await opened('bo', ana.link);
-  const theirs = bo.document('todo');
-  const render = vi.fn();
-  theirs.subscribe(render);
-  await vi.waitFor(() => expect(theirs.text('notes').toString()).toBe('From the market'), soon);
-  expect(theirs.map('items').keys()).toEqual(['bread', 'milk']);
-  await vi.waitFor(() => expect(bo.presence.others()).toMatchObject([{ name: 'Ana', colour: 3 }]), soon);
+    const bo = await opened('bo', ana.link);
+    const theirs = bo.document('todo');
+    const render = vi.fn();
+    theirs.subscribe(render);
+    await vi.waitFor(() => expect(theirs.text('notes').toString()).toBe('From the market'), soon);
+    expect(theirs.map('items').keys()).toEqual(['bread', 'milk']);
+    await vi.waitFor(() => expect(bo.presence.others()).toMatchObject([{ name: 'Ana', colour: 3 }]), soon);
 
-  render.mockClear();
-  todo.map('items').set('bread', true);
-  await vi.waitFor(() => expect(theirs.map('items').get('bread')).toBe(true), soon);
-  expect(render).toHaveBeenCalled();
-  const statuses = vi.fn();
-  ana.onStatus(statuses);
-  await vi.waitFor(
-    () =>
-      expect(statuses).toHaveBeenLastCalledWith({
-        peers: 1,
-        kept: true,
-        refused: undefined,
-        copies: { holding: 2, known: 2 },
-        signaling: 'connected',
-        mustReopen: false,
-        removed: false,
-        synced: true,
-        alone: false,
-      }),
-    soon,
-  );
-});
+    render.mockClear();
+    todo.map('items').set('bread', true);
+    await vi.waitFor(() => expect(theirs.map('items').get('bread')).toBe(true), soon);
+    expect(render).toHaveBeenCalled();
+    const statuses = vi.fn();
+    ana.onStatus(statuses);
+    await vi.waitFor(
+      () =>
+        expect(statuses).toHaveBeenLastCalledWith({
+          peers: 1,
+          kept: true,
+          refused: undefined,
+          copies: { holding: 2, known: 2 },
+          signaling: 'connected',
+          mustReopen: false,
+          removed: false,
+          synced: true,
+          alone: false,
+        }),
+      soon,
+    );
+  },
+);
 
 test('a space that is closed has kept everything, and goes on where it was', async () => {
   const first = await opened('ana');
@@ -101,7 +105,7 @@ test(
   },
 );
 
-test('what can be expected has a reason', async () => {
+test('expected failures come with a reason', async () => {
   const reasonOf = (opening: Promise<unknown>) =>
     opening.then(
       () => 'open',
@@ -117,7 +121,7 @@ test('what can be expected has a reason', async () => {
   expect(await reasonOf(opening)).toBe(reason);
 });
 
-test('without a signaling server a space is open, and says that it is not reached', async () => {
+test('without a signaling server a space opens, and reports that signaling is unreachable', async () => {
   const other = createServer((_, response) => response.writeHead(404).end());
   await new Promise<void>(resolve => other.listen(0, '127.0.0.1', resolve));
   const { port } = other.address() as AddressInfo;

@@ -3,7 +3,7 @@ import { StatusController } from './lit.ts';
 import { soon } from './spaces.testing.ts';
 import { TestNetwork } from './testing.ts';
 
-test('listeners and views that saw a passing status end on the current one, also at closing', async () => {
+test('listeners and views that saw a transient status end on the current one, also at closing', async () => {
   const network = new TestNetwork();
   onTestFinished(() => network.close());
   const space = await network.open('ana');

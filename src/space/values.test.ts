@@ -143,7 +143,7 @@ describe('undo', () => {
   });
 });
 
-test('a snapshot is frozen, and only the way to a change is new', async () => {
+test('a snapshot is frozen, and only the objects on the path to a change are new', async () => {
   const document = (await alone()).document('d');
   document.list('items').push({ n: 0 }, { n: 1, bytes: Uint8Array.of(1) }, { n: 2 });
   document.map('other').set('__proto__', { a: 1 });

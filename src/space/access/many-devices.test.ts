@@ -9,7 +9,7 @@ vi.mock(import('../../base/limits.ts'), async original => ({
 }));
 
 test(
-  '[GUEST13] one device too many refuses the change of access, and everyone goes on',
+  '[GUEST13] a new access list with one device too many is refused, and all members continue',
   { tags: 'rest' },
   () => {
     const scene = new Scene();

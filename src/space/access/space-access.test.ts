@@ -129,7 +129,7 @@ test(
 );
 
 test(
-  '[LOCK13] [LOCK15] [LOCK18] a space of the first release takes a first access list as an offer, and its files still open',
+  '[LOCK13] [LOCK15] [LOCK18] in a space from the first release, members must accept the first access list, and its files still open',
   { tags: 'rest' },
   async () => {
     const released = releasedPath('a15199c');
@@ -173,7 +173,7 @@ test(
 );
 
 test(
-  'the candidates say by which link each came and what it last wrote, and one that was not shown stops the access list',
+  'candidates for an access list show their invitation link and last edit, and a device that was not shown blocks the list',
   { tags: 'rest' },
   async () => {
     const ana = await Program.start('Ana');
@@ -206,7 +206,7 @@ test(
 );
 
 test(
-  'a device that has missed more access lists than there are open rooms needs no new link; a removed one remembers',
+  'a device that missed more key rotations than old signaling rooms stay open needs no new link; a removed one remembers its removal',
   { tags: 'slow' },
   async () => {
     const ana = await Program.start('Ana');

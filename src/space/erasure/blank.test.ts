@@ -33,7 +33,7 @@ test('[ERASE4] what is deleted from any kind of value leaves the disk', { tags: 
 );
 
 test(
-  '[ERASE4] [ERASE6] random edits by three devices, two of them away, converge through two erasures',
+  '[ERASE4] [ERASE6] random edits by three devices, two of them offline, converge through two erasures of history',
   { timeout: 120_000, tags: 'slow' },
   () =>
     inClub(async ({ ana, bo, eli }, world) => {

@@ -38,7 +38,7 @@ async function expectErased(text: string, ...members: Member[]): Promise<void> {
     ]);
 }
 
-test('[ERASE3] [ERASE6] [ERASE10] through the mailbox alone, all move, and what was written away is merged', () =>
+test('[ERASE3] [ERASE6] [ERASE10] an erasure of history reaches all devices through the server mailbox alone, and offline edits are merged', () =>
   inClub(async ({ ana, bo, eli }, world) => {
     await leak(world, ana, bo, eli);
     expect([await diskOf(bo), mailboxesOf(world)].map(all => all.includes(secret))).toEqual([true, true]);
@@ -74,7 +74,7 @@ test('[ERASE3] [ERASE6] [ERASE10] through the mailbox alone, all move, and what 
   }));
 
 test(
-  '[ERASE5] [ERASE10] without a base, a device keeps its log and its parts, and can write',
+  '[ERASE5] [ERASE10] until the contents that replace an erased history arrive, a device keeps its log and its uploads, and can write',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo }, world) => {
@@ -138,23 +138,26 @@ test.each(faults)(
   },
 );
 
-test('[ERASE6] what is typed during a move never leaves the page', { tags: 'slow' }, () =>
-  inClub(async ({ ana, bo }, world) => {
-    await leak(world, ana, bo);
-    await bo.visit();
-    await world.sleep(3000);
-    const erasing = erase(ana);
-    let keys = 0;
-    while (unmoved(bo)?.includes(idOf(bo)) !== false) {
-      expect(++keys).toBeLessThan(1000);
-      bo.append('x');
-      await world.sleep(keys % 50 === 0 ? 200 : 15);
-      expect(bo.page.text()).toHaveLength(3 + keys);
-    }
-    expect(await erasing).toEqual({ ok: true });
-    await world.sleep(10_000);
-    await expectErased(`#ab${'x'.repeat(keys)}`, ana, bo);
-  }),
+test(
+  '[ERASE6] text typed while a device switches to the post-erasure logs never disappears from the page',
+  { tags: 'slow' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      await leak(world, ana, bo);
+      await bo.visit();
+      await world.sleep(3000);
+      const erasing = erase(ana);
+      let keys = 0;
+      while (unmoved(bo)?.includes(idOf(bo)) !== false) {
+        expect(++keys).toBeLessThan(1000);
+        bo.append('x');
+        await world.sleep(keys % 50 === 0 ? 200 : 15);
+        expect(bo.page.text()).toHaveLength(3 + keys);
+      }
+      expect(await erasing).toEqual({ ok: true });
+      await world.sleep(10_000);
+      await expectErased(`#ab${'x'.repeat(keys)}`, ana, bo);
+    }),
 );
 
 /** Returns a function that puts the disk back to now, and writes there alone. */
@@ -171,7 +174,7 @@ function copyOf(world: VirtualWorld, bo: Member): () => Promise<void> {
   };
 }
 
-test('[ERASE6] a device that has missed a fork does not bring its text back', { tags: 'rest' }, () =>
+test('[ERASE6] a device that missed a forked log does not bring erased text back', { tags: 'rest' }, () =>
   inClub(async ({ ana, bo, eli }, world) => {
     const writeAsCopy = copyOf(world, bo);
     await visit(world, bo, secret);
@@ -186,24 +189,27 @@ test('[ERASE6] a device that has missed a fork does not bring its text back', { 
   }),
 );
 
-test('[ERASE6] what a copy of a profile wrote under the same ids becomes a page', { tags: 'rest' }, () =>
-  inClub(async ({ ana, bo }, world) => {
-    const writeAsCopy = copyOf(world, bo);
-    await visit(world, bo, 'original');
-    await erase(ana);
-    await writeAsCopy();
-    await visit(world, bo);
-    const page = ana.catalogue.document.list('order').get(0) as DocumentId;
-    expect([ana.page.text(), bo.page.text(), ana.runtime.documents.textOf(page).text()]).toEqual([
-      '#original',
-      '#original',
-      'copied',
-    ]);
-  }),
+test(
+  '[ERASE6] what a cloned browser profile wrote under the same operation ids becomes a separate page after an erasure',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      const writeAsCopy = copyOf(world, bo);
+      await visit(world, bo, 'original');
+      await erase(ana);
+      await writeAsCopy();
+      await visit(world, bo);
+      const page = ana.catalogue.document.list('order').get(0) as DocumentId;
+      expect([ana.page.text(), bo.page.text(), ana.runtime.documents.textOf(page).text()]).toEqual([
+        '#original',
+        '#original',
+        'copied',
+      ]);
+    }),
 );
 
 test.each([false, true])(
-  '[ERASE7] two erasures at once end in one, without either word (after a key rotation: %s)',
+  '[ERASE7] two concurrent erasures merge into one, without the text that either erased (after a key rotation: %s)',
   { tags: 'slow' },
   hasLock =>
     inClub(async ({ ana, bo, eli }, world) => {
@@ -231,20 +237,23 @@ test.each([false, true])(
     }),
 );
 
-test('[ERASE8] an offer from before the erasure does not bring history back', { tags: 'rest' }, () =>
-  inClub(async ({ ana, bo, eli }, world) => {
-    await leak(world, ana, bo, eli);
-    await erase(ana);
-    await visit(world, eli);
-    await ana.crash();
-    world.host.isDown = true;
-    await bo.visit();
-    await bo.runtime.locks.lock({ name: 'Bo', stay: [idOf(eli)] });
-    await eli.visit();
-    await world.sleep(30_000);
-    await expectErased('#ab', bo, eli);
-    expect(bo.mailboxName).toBe(eli.mailboxName);
-  }),
+test(
+  '[ERASE8] an access list proposed by a device that missed the erasure does not bring history back',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      await leak(world, ana, bo, eli);
+      await erase(ana);
+      await visit(world, eli);
+      await ana.crash();
+      world.host.isDown = true;
+      await bo.visit();
+      await bo.runtime.locks.lock({ name: 'Bo', stay: [idOf(eli)] });
+      await eli.visit();
+      await world.sleep(30_000);
+      await expectErased('#ab', bo, eli);
+      expect(bo.mailboxName).toBe(eli.mailboxName);
+    }),
 );
 
 test('a backup from before the erasure does not bring history back', { tags: 'rest' }, () =>
@@ -261,7 +270,7 @@ test('a backup from before the erasure does not bring history back', { tags: 're
   }),
 );
 
-test('[ERASE1] it is refused to a member, and beside an unknown kind of document', () =>
+test('[ERASE1] erasing history is refused to a non-admin, and in a space with an unknown kind of document', () =>
   inClub(async ({ ana, bo }) => {
     await bo.visit();
     expect(await erase(bo)).toEqual({ ok: false, reason: 'not-admin' });
@@ -273,7 +282,7 @@ test('[ERASE1] it is refused to a member, and beside an unknown kind of document
   }));
 
 test(
-  '[ERASE2] [ERASE9] files and the store stay, without deleted files and earlier values',
+  '[ERASE2] [ERASE9] files and the key-value store survive an erasure, without deleted files and earlier values',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo }, world) => {
@@ -298,35 +307,38 @@ test(
     }),
 );
 
-test('[ERASE11] what a writer carries in the name of a current log never counts', { tags: 'rest' }, () =>
-  inClub(async ({ ana, bo }, world) => {
-    await bo.visit();
-    await erase(ana);
-    await world.sleep(10_000);
-    const [author, documentId] = [
-      ana.runtime.replica.replicaId,
-      firstPageIdOf(nobleCrypto, ana.runtime.spaceId),
-    ];
-    const operations = encodeTextOps(new Text(author, { next: 0 }).localInsert(0, 'forged'), author, 0);
-    const forged = {
-      documentId,
-      kind: textSection,
-      author,
-      forebears: [],
-      firstCounter: 0,
-      counters: 6,
-      operations,
-    };
-    bo.runtime.replica.inspect(({ delivery }) => delivery.documents.addPending(encodeCarried([forged])));
-    bo.append('b');
-    await world.sleep(3000);
-    ana.append('a');
-    await world.sleep(3000);
-    await expectErased('#ba', ana, bo);
-    const { replica } = ana.runtime;
-    const timeline = new TextTimeline(replica.text(documentId), documentId, replica);
-    expect(timeline.moments().map((_, at) => timeline.textAt(at + 1))).toEqual(['#', '#b', '#ba']);
-    expect(await erase(ana)).toEqual({ ok: true });
-    await expectErased('#ba', ana);
-  }),
+test(
+  '[ERASE11] operations that a writer carries over an erasure in the name of a current log are never applied',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo }, world) => {
+      await bo.visit();
+      await erase(ana);
+      await world.sleep(10_000);
+      const [author, documentId] = [
+        ana.runtime.replica.replicaId,
+        firstPageIdOf(nobleCrypto, ana.runtime.spaceId),
+      ];
+      const operations = encodeTextOps(new Text(author, { next: 0 }).localInsert(0, 'forged'), author, 0);
+      const forged = {
+        documentId,
+        kind: textSection,
+        author,
+        forebears: [],
+        firstCounter: 0,
+        counters: 6,
+        operations,
+      };
+      bo.runtime.replica.inspect(({ delivery }) => delivery.documents.addPending(encodeCarried([forged])));
+      bo.append('b');
+      await world.sleep(3000);
+      ana.append('a');
+      await world.sleep(3000);
+      await expectErased('#ba', ana, bo);
+      const { replica } = ana.runtime;
+      const timeline = new TextTimeline(replica.text(documentId), documentId, replica);
+      expect(timeline.moments().map((_, at) => timeline.textAt(at + 1))).toEqual(['#', '#b', '#ba']);
+      expect(await erase(ana)).toEqual({ ok: true });
+      await expectErased('#ba', ana);
+    }),
 );

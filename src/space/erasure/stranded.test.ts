@@ -78,7 +78,7 @@ function story(name: string, run: (scene: Scene) => Promise<void>) {
   });
 }
 
-story('no checkpoint of the erased logs is stored after the move', async scene => {
+story('no checkpoint of the erased logs is stored after the switch to the new logs', async scene => {
   const repair = vi.spyOn(stranded, 'repairStranded');
   await scene.erase(scene.ana, scene.bo);
   await scene.expectHealed();
@@ -105,7 +105,7 @@ const meanwhile: Record<string, (scene: Scene) => Promise<unknown>> = {
   },
 };
 for (const [where, step] of Object.entries(meanwhile))
-  story(`stranded edits are sent from ${where}`, async scene => {
+  story(`edits that depend on erased history are sent from ${where}`, async scene => {
     runVersion1();
     await scene.erase(scene.ana);
     await scene.type(scene.ana, 'stranded');
@@ -116,23 +116,26 @@ for (const [where, step] of Object.entries(meanwhile))
     await scene.expectHealed();
   });
 
-story('two stranded devices that built on each other are repaired one after the other', async scene => {
-  const { ana, bo } = scene;
-  runVersion1();
-  await scene.erase(ana, bo);
-  for (const device of [ana, bo, ana, bo]) await scene.type(device, device.name);
-  await bo.runtime.close();
-  vi.restoreAllMocks();
-  await scene.reopen(ana, ana);
-  expect(ana.runtime.replica.undeliveredCount).toBeGreaterThan(0);
-  await scene.reopen(bo);
-  await scene.world.sleep(10_000);
-  await scene.expectHealed();
-});
+story(
+  'two devices whose edits depend on erased history and on each other are repaired one after the other',
+  async scene => {
+    const { ana, bo } = scene;
+    runVersion1();
+    await scene.erase(ana, bo);
+    for (const device of [ana, bo, ana, bo]) await scene.type(device, device.name);
+    await bo.runtime.close();
+    vi.restoreAllMocks();
+    await scene.reopen(ana, ana);
+    expect(ana.runtime.replica.undeliveredCount).toBeGreaterThan(0);
+    await scene.reopen(bo);
+    await scene.world.sleep(10_000);
+    await scene.expectHealed();
+  },
+);
 
 for (const away of ['', 'away'])
   story(
-    `a member who took stranded edits before it moved is repaired too, with its edit "${away}"`,
+    `a member who received edits that depend on erased history before applying the erasure is repaired too, with its edit "${away}"`,
     async scene => {
       const { ana, bo, world } = scene;
       runVersion1();

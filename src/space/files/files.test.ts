@@ -115,7 +115,7 @@ test(
 );
 
 test(
-  'among 14 devices, which are not all linked, files reach their homes and can be opened and freed',
+  'among 14 devices, which are not all linked, files reach their designated holders and can be opened and freed',
   { tags: ['slow'] },
   async () => {
     const ana = await opened('ana');

@@ -43,7 +43,7 @@ const take = ({ runtime: { replica, driver } }: VirtualDevice, items: Uint8Array
 const logOf = ({ runtime }: VirtualDevice) => storedBatches(runtime);
 
 story(
-  '[PACK4] packs replace records and outbox rows, and give back the same signed batches',
+  '[PACK4] compressed packs replace single records and outbox rows, and give back the same signed batches',
   async (_, ana) => {
     expect(ana.store.rows.batch.size).toBeLessThan(16);
     expect(ana.store.rows.outbox.size).toBeLessThan(17);
@@ -89,7 +89,7 @@ story(
 );
 
 story(
-  '[PACK5] a guest writes before it has inner signatures, and counts as a copy only after',
+  '[PACK5] a new device writes before it has the signatures of packed batches, and counts as a copy only after',
   async (scene, ana) => {
     const bo = await scene.join('Bo');
     await hasText(bo, typed);
@@ -106,13 +106,16 @@ story(
   },
 );
 
-story('[PACK5] a guest without inner signatures passes the history on', async (scene, ana) => {
-  await hasText(await scene.join('Bo'), typed);
-  scene.isolate(ana.name);
-  const cy = await scene.join('Cy');
-  await scene.settle();
-  expect(cy.page.text()).toBe(typed);
-});
+story(
+  '[PACK5] a new device without the signatures of packed batches passes the history on',
+  async (scene, ana) => {
+    await hasText(await scene.join('Bo'), typed);
+    scene.isolate(ana.name);
+    const cy = await scene.join('Cy');
+    await scene.settle();
+    expect(cy.page.text()).toBe(typed);
+  },
+);
 
 story(
   '[PACK5] an unsigned pack that a second tab stored does not hide the signatures on the disk',
@@ -149,57 +152,63 @@ story('[PACK3] a peer that holds part of a pack stores only the rest', async (sc
   expect(packsOf(bo).flatMap(([key]) => rangesOf(key))).toMatchObject([{ from: 5, count: 196 }]);
 });
 
-story('[PACK3] a run is taken although its certificate builds on the same pack', async (scene, ana) => {
-  const bo = await scene.join('Bo', { isProbe: true });
-  await take(bo, [encodePack(nobleCrypto, await logOf(ana)).bytes]);
-  await bo.runtime.close();
-  // Without its head, the device begins another log on top of what it has.
-  bo.store.rows.head.clear();
-  await bo.open();
-  await scene.type(bo, 3, 'b');
-  const log = await logOf(bo);
-  const certificate = log.findLast(({ sequence }) => sequence === 0)!;
-  const cy = await scene.join('Cy', { isProbe: true });
-  await take(cy, [
-    encodePack(
-      nobleCrypto,
-      log.filter(batch => batch !== certificate),
-    ).bytes,
-    certificate.bytes,
-  ]);
-  await scene.settle(3000);
-  expect(cy.page.text()).toBe(`${typed}bbb`);
-});
-
-story('[PACK2] what a lock cuts off a pack is proof, and is never shown', async (scene, ana) => {
-  const [bo, eli] = [await scene.join('Bo'), await scene.join('Eli')];
-  await compact(ana);
-  await scene.settle();
-  await scene.type(eli, 5, 'e');
-  await scene.settle(2000);
-  scene.isolate('Ana');
-  await scene.type(eli, 60, 'X');
-  await scene.settle();
-  await eli.runtime.close();
-  await ana.runtime.locks.lock({ stay: [bo.runtime.replica.deviceId], name: 'Ana' });
-  scene.isolate();
-  await scene.settle(30_000);
-  await reopen(bo);
-  scene.isolate('Ana');
-  const cy = await scene.join('Cy');
-  await scene.settle(30_000);
-  await reopen(cy);
-  expect([bo.page.text(), cy.page.text()]).toEqual([`${typed}eeeee`, `${typed}eeeee`]);
-  const stored = packsOf(cy).flatMap(([key]) => rangesOf(key));
-  expect(
-    stored.some(
-      ({ replicaId, from, count }) => from + count > (cy.runtime.replica.clock.get(replicaId) ?? 0),
-    ),
-  ).toBe(true);
-});
+story(
+  '[PACK3] a log in a pack is accepted although its certificate depends on batches of the same pack',
+  async (scene, ana) => {
+    const bo = await scene.join('Bo', { isProbe: true });
+    await take(bo, [encodePack(nobleCrypto, await logOf(ana)).bytes]);
+    await bo.runtime.close();
+    // Without its head, the device begins another log on top of what it has.
+    bo.store.rows.head.clear();
+    await bo.open();
+    await scene.type(bo, 3, 'b');
+    const log = await logOf(bo);
+    const certificate = log.findLast(({ sequence }) => sequence === 0)!;
+    const cy = await scene.join('Cy', { isProbe: true });
+    await take(cy, [
+      encodePack(
+        nobleCrypto,
+        log.filter(batch => batch !== certificate),
+      ).bytes,
+      certificate.bytes,
+    ]);
+    await scene.settle(3000);
+    expect(cy.page.text()).toBe(`${typed}bbb`);
+  },
+);
 
 story(
-  '[PACK6] a checkpoint from before a lock does not bring back what the lock cut off',
+  '[PACK2] packed batches that an access list excludes serve only to verify the rest, and are never shown',
+  async (scene, ana) => {
+    const [bo, eli] = [await scene.join('Bo'), await scene.join('Eli')];
+    await compact(ana);
+    await scene.settle();
+    await scene.type(eli, 5, 'e');
+    await scene.settle(2000);
+    scene.isolate('Ana');
+    await scene.type(eli, 60, 'X');
+    await scene.settle();
+    await eli.runtime.close();
+    await ana.runtime.locks.lock({ stay: [bo.runtime.replica.deviceId], name: 'Ana' });
+    scene.isolate();
+    await scene.settle(30_000);
+    await reopen(bo);
+    scene.isolate('Ana');
+    const cy = await scene.join('Cy');
+    await scene.settle(30_000);
+    await reopen(cy);
+    expect([bo.page.text(), cy.page.text()]).toEqual([`${typed}eeeee`, `${typed}eeeee`]);
+    const stored = packsOf(cy).flatMap(([key]) => rangesOf(key));
+    expect(
+      stored.some(
+        ({ replicaId, from, count }) => from + count > (cy.runtime.replica.clock.get(replicaId) ?? 0),
+      ),
+    ).toBe(true);
+  },
+);
+
+story(
+  '[PACK6] a checkpoint from before an access list does not bring back the edits that the list excluded',
   async (scene, ana) => {
     const bo = await scene.join('Bo');
     const eli = await scene.join('Eli');
@@ -218,7 +227,7 @@ story(
 );
 
 story(
-  'a backup opens although its device had followed a lock that its log still lacked',
+  'a backup opens although its device had adopted an access list that its log still lacked',
   async (scene, ana) => {
     const bo = await scene.join('Bo');
     await scene.settle();
@@ -232,47 +241,50 @@ story(
   },
 );
 
-story('[PACK5] what a lock has cut off a pack gets its signatures once it counts', async (scene, ana) => {
-  const bo = await scene.join('Bo');
-  const eli = await scene.join('Eli');
-  await scene.settle();
-  scene.isolate('Ana', 'Bo');
-  await scene.type(eli, 5, 'e');
-  await take(
-    ana,
-    (await logOf(eli)).map(({ bytes }) => bytes),
-  );
-  await scene.type(eli, 5, 'X');
-  await scene.settle(1000);
-  const run = (await logOf(eli)).slice(-10);
-  await eli.runtime.close();
-  await ana.runtime.locks.lock({ stay: [bo.runtime.replica.deviceId], name: 'Ana' });
-  await scene.settle();
-  // Bo gets Eli's run in one pack, and of Ana's batches those that name its first half.
-  const anas = (await logOf(ana)).filter(({ replicaId }) => replicaId === ana.runtime.replica.replicaId);
-  await take(bo, [encodePack(nobleCrypto, run).bytes, ...anas.map(({ bytes }) => bytes)]);
-  scene.isolate();
-  await scene.settle();
-  expect(bo.page.text()).toBe(`${typed}eeeee`);
+story(
+  '[PACK5] packed batches that an access list excluded get their signatures once they are admitted',
+  async (scene, ana) => {
+    const bo = await scene.join('Bo');
+    const eli = await scene.join('Eli');
+    await scene.settle();
+    scene.isolate('Ana', 'Bo');
+    await scene.type(eli, 5, 'e');
+    await take(
+      ana,
+      (await logOf(eli)).map(({ bytes }) => bytes),
+    );
+    await scene.type(eli, 5, 'X');
+    await scene.settle(1000);
+    const run = (await logOf(eli)).slice(-10);
+    await eli.runtime.close();
+    await ana.runtime.locks.lock({ stay: [bo.runtime.replica.deviceId], name: 'Ana' });
+    await scene.settle();
+    // Bo gets Eli's run in one pack, and of Ana's batches those that name its first half.
+    const anas = (await logOf(ana)).filter(({ replicaId }) => replicaId === ana.runtime.replica.replicaId);
+    await take(bo, [encodePack(nobleCrypto, run).bytes, ...anas.map(({ bytes }) => bytes)]);
+    scene.isolate();
+    await scene.settle();
+    expect(bo.page.text()).toBe(`${typed}eeeee`);
 
-  // Eli is let in again. Bo learns that from a file, so no peer sends him the run once more.
-  scene.isolate('Bo');
-  eli.openLink(ana.runtime.locks.shareLink());
-  await eli.open();
-  await scene.settle();
-  await take(
-    bo,
-    (await logOf(ana)).flatMap(({ body, bytes }) => (body.type === 'record' ? [bytes] : [])),
-  );
-  await scene.settle(1000);
-  scene.isolate();
-  await scene.settle();
-  expect(bo.page.text()).toBe(`${typed}eeeeeXXXXX`);
-  expect((await logOf(bo)).filter(batch => !isSigned(batch))).toHaveLength(0);
-});
+    // Eli is let in again. Bo learns that from a file, so no peer sends him the run once more.
+    scene.isolate('Bo');
+    eli.openLink(ana.runtime.locks.shareLink());
+    await eli.open();
+    await scene.settle();
+    await take(
+      bo,
+      (await logOf(ana)).flatMap(({ body, bytes }) => (body.type === 'record' ? [bytes] : [])),
+    );
+    await scene.settle(1000);
+    scene.isolate();
+    await scene.settle();
+    expect(bo.page.text()).toBe(`${typed}eeeeeXXXXX`);
+    expect((await logOf(bo)).filter(batch => !isSigned(batch))).toHaveLength(0);
+  },
+);
 
 story(
-  '[MAIL6] an exchange that brings a fork waits until a slow disk has read the log',
+  '[MAIL6] a sync that brings a forked log waits until a slow disk has read the log',
   async (scene, ana) => {
     const copy = new VirtualDevice(scene.world, 'Copy');
     const bo = await scene.join('Bo');
@@ -369,7 +381,7 @@ story('[PACK9] only the founder compacts, and then every device drops its signat
 
 for (const isFounders of [true, false])
   story(
-    `[PACK9] a lock renews a compaction only if a founder signed it: ${String(isFounders)}`,
+    `[PACK9] a new access list renews a compaction only if a founder signed it: ${String(isFounders)}`,
     async (scene, ana) => {
       const bo = await scene.join('Bo');
       const [signer, locker] = isFounders ? [ana, bo] : [bo, ana];
@@ -429,7 +441,7 @@ const isIndexLoaded = async ({ runtime }: VirtualDevice) => (await runtime.histo
 
 for (const fault of ['whole', 'missing', 'damaged'])
   story(
-    `[PACK11] an edit that builds on an old batch waits for its block, which is ${fault}`,
+    `[PACK11] an edit that depends on an old batch waits for its index block, which is ${fault}`,
     async (scene, ana) => {
       const edit = (await logOf(await leaveBehind(scene, ana))).slice(-1).map(({ bytes }) => bytes);
       const blocks = blocksOf(ana);
@@ -453,7 +465,7 @@ for (const fault of ['whole', 'missing', 'damaged'])
   );
 
 story(
-  '[PACK11] a file is compared only with a loaded index, and a lock keeps the blocks',
+  '[PACK11] an imported file is compared only once the batch index is loaded, and a key rotation keeps the index blocks',
   async (scene, ana) => {
     await leaveBehind(scene, ana);
     await reopen(ana);
@@ -468,7 +480,7 @@ story(
   },
 );
 
-story('a backup ends with an error if a lock has replaced its replica', async (scene, ana) => {
+story('a backup ends with an error if a key rotation has replaced its replica', async (scene, ana) => {
   const bo = await scene.join('Bo');
   await scene.settle();
   const { driver, replica, keys } = bo.runtime;
@@ -493,24 +505,27 @@ story('[SYNC120] memory keeps the latest batches, and all that the disk has refu
   expect(inMemory(ana)).toBe(64);
 });
 
-story('[SYNC121] an answer that the disk cannot give has no end, and only 16 wait', async (scene, ana) => {
-  await scene.join('Bo');
-  await scene.settle();
-  const history = await ana.runtime.history();
-  const [link] = history.port.links();
-  const given = vi.fn();
-  for (let n = 0; n < 100; n++) history.give(link!, [1], given);
-  await scene.settle(1000);
-  expect(given).toHaveBeenCalledTimes(16);
-  ana.store.rows.pack.clear();
-  history.give(link!, [1], given);
-  history.give(link!, [200], given);
-  await scene.settle(1000);
-  expect(given).toHaveBeenCalledTimes(17);
-});
+story(
+  '[SYNC121] a history request that the disk cannot serve is never marked complete, and at most 16 requests wait',
+  async (scene, ana) => {
+    await scene.join('Bo');
+    await scene.settle();
+    const history = await ana.runtime.history();
+    const [link] = history.port.links();
+    const given = vi.fn();
+    for (let n = 0; n < 100; n++) history.give(link!, [1], given);
+    await scene.settle(1000);
+    expect(given).toHaveBeenCalledTimes(16);
+    ana.store.rows.pack.clear();
+    history.give(link!, [1], given);
+    history.give(link!, [200], given);
+    await scene.settle(1000);
+    expect(given).toHaveBeenCalledTimes(17);
+  },
+);
 
 story(
-  '[SYNC122] looking back reports a failing disk, reads the log, and drops it a minute later',
+  '[SYNC122] reading old history reports a failing disk, then loads the log, and evicts it a minute later',
   async (scene, ana) => {
     const failing = vi
       .spyOn(ana.store, 'readPacks')

@@ -50,7 +50,7 @@ async function bytesOfFirstVisit({ world: { host } }: Scene, device: VirtualDevi
 }
 
 story(
-  '[MAIL16] [MAIL17] packs go first, and neither a guest nor a member waits for single batches',
+  '[MAIL16] [MAIL17] compressed packs are transferred first, and neither a new device nor a member waits for single batches',
   [],
   async (scene, bo, mailbox) => {
     expect(mailbox.status.isCurrent).toBe(true);
@@ -69,7 +69,7 @@ story(
 );
 
 story(
-  '[MAIL16] single batches give way in a mailbox that has no room for them',
+  '[MAIL16] single batches are dropped from a server mailbox that has no room for them',
   ['rest'],
   async (scene, bo, mailbox) => {
     scene.world.host.limits.mailboxMegabytes = 0.14;
@@ -83,7 +83,7 @@ story(
 );
 
 story(
-  '[PACK9] compaction frees the mailbox, and survives another admin’s lock and erasing',
+  '[PACK9] compaction frees the mailbox, and survives another admin’s key rotation and an erasure of history',
   ['rest'],
   async (scene, bo) => {
     const { ana } = scene;

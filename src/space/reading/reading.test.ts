@@ -51,7 +51,7 @@ function story(name: string, run: (space: OldSpace) => Promise<void>, tags: stri
 }
 
 story(
-  '[READ1] the pointer, History, a merge, a new link and reopening after a fork read a few packs',
+  '[READ1] authorship at the pointer, the History view, a merge, a new link and reopening after a fork each read only a few packs',
   async ({ scene, ana, bo, texts, shareRead }) => {
     const { documentId } = ana.page;
     const reader = () => new LogReader(ana.runtime.replica);

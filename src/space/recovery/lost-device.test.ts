@@ -22,7 +22,7 @@ import { clubOn, found, locksOn, paired, recovered, reported, story, visit } fro
 const rest = { tags: 'rest' };
 
 test(
-  '[LOCK32] [LOCK33] a code from another device ends the old one everywhere, and opens an unshared space only once confirmed',
+  '[LOCK32] [LOCK33] a recovery code from another device revokes the old one everywhere, and opens an unshared space only once confirmed',
   rest,
   story(async ({ world, ana, code }) => {
     const phone = await paired(world, ana);
@@ -42,7 +42,7 @@ test(
 );
 
 test(
-  '[LOCK32] without mailboxes, the record travels through a shared space',
+  '[LOCK32] without server mailboxes, a person’s recovery record travels through a shared space',
   rest,
   story(async ({ world, ana }) => {
     world.host.isDown = true;
@@ -76,7 +76,7 @@ test(
 );
 
 test(
-  '[LOCK34] a code of version 1 keeps its place, and ends by `recoveryEnded`',
+  '[LOCK34] a recovery code of version 1 keeps its mailbox, and is revoked by `recoveryEnded`',
   rest,
   story(async ({ world, ana, bo, code }) => {
     const old = recoveryCodeOf(ciphers, new Uint8Array(16));
@@ -92,7 +92,7 @@ test(
 );
 
 test(
-  '[LOCK34] [MAIL23] a member cannot register, end or redirect another’s code, or fill its index',
+  '[LOCK34] [MAIL23] a member cannot register, revoke or redirect another’s recovery code, or fill its index',
   rest,
   story(async ({ ana, bo, code }) => {
     await ana.openAll();
@@ -136,7 +136,7 @@ test(
 );
 
 test.each([false, true])(
-  '[LOCK34] a root that the code’s device never saw is a question (accepted: %s)',
+  '[LOCK34] recovery asks before adopting a chain of access lists that the code’s device never saw (accepted: %s)',
   rest,
   accepts =>
     story(async ({ world, ana, bo, code }) => {
@@ -186,7 +186,7 @@ test.each([false, true])(
 );
 
 test(
-  '[LOCK38] the owner’s offer counts although the mailbox lists the thief’s access list before it',
+  '[LOCK38] the owner’s proposed access list counts although the mailbox lists the thief’s before it',
   rest,
   story(async scene => {
     const { world, ana, bo } = scene;
@@ -236,7 +236,7 @@ test.each([false, true])(
 );
 
 test(
-  '[LOCK37] another member’s offer stops nobody',
+  '[LOCK37] an access list proposed by another member stops nobody from syncing',
   rest,
   story(async ({ world, ana, bo }) => {
     await bo.openAll();
@@ -305,7 +305,7 @@ test(
 );
 
 test(
-  '[LOCK41] the promise names the host’s expiry, and a member answers in the room after it',
+  '[LOCK41] the promised recovery period reflects the server’s expiry, and after it an online member still answers',
   rest,
   story(async ({ world, ana, bo, code }) => {
     world.host.limits.mailboxDays = 10;
@@ -346,7 +346,7 @@ test.each(['room', 'the admin’s choice', 'a later choice'])(
 );
 
 test(
-  '[MAIL21] an erasure whose base never arrives leaves the members and the code as they were',
+  '[MAIL21] an erasure whose new contents never arrive leaves the members and the recovery code as they were',
   rest,
   story(async ({ world, ana, bo, code }) => {
     await ana.openAll();
@@ -389,7 +389,7 @@ test.each(['here', 'copy'])(
 );
 
 test(
-  '[LOCK15] a copy goes on although it keeps more devices than the unfinished key rotation',
+  '[LOCK15] a recovered copy can continue although it keeps more devices than the unfinished key rotation',
   story(async ({ world, ana, bo, code }) => {
     await ana.openAll();
     refuse(world, ({ isLock }) => !isLock);
@@ -404,7 +404,7 @@ test(
 );
 
 test(
-  '[LOCK42] two copies that go on alone each learn of the other, until one opens the other’s link',
+  '[LOCK42] two recovered copies that each rotate the key alone learn of each other, until one opens the other’s link',
   rest,
   story(async ({ world, ana, code }) => {
     await ana.openAll();

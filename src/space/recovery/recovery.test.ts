@@ -59,7 +59,7 @@ test.each([false, true])(
 );
 
 test.each(['no grant', 'a made-up grant', 'the rights of a removed admin'])(
-  '[LOCK25] [LOCK26] an access list with %s moves nobody',
+  '[LOCK25] [LOCK26] an access list with %s is adopted by nobody',
   { tags: 'rest' },
   kind =>
     inClub(async ({ ana, eli }, world) => {
@@ -125,23 +125,26 @@ test.each(
     }),
 );
 
-test('[LOCK28] two admins who remove a third at once end under one root', { tags: 'rest' }, () =>
-  inClub(async ({ ana, bo, eli }, world) => {
-    for (const one of [bo, eli]) await ana.runtime.locks.addAdmin(idOf(one));
-    await remove(world, ana);
-    await bo.visit();
-    await world.sleep(5000);
-    for (const admin of [ana, bo]) {
-      admin.acceptsOffers = false;
-      admin.runtime.setOnline(false);
-    }
-    for (const admin of [ana, bo]) await remove(world, admin, eli);
-    for (const { runtime } of [ana, bo]) runtime.setOnline(true);
-    await world.sleep(60_000);
-    for (const { runtime } of [ana, bo]) runtime.locks.answer(true);
-    await world.sleep(60_000);
-    expect([rootOf(bo), bo.mayWrite(eli)]).toEqual([rootOf(ana), false]);
-  }),
+test(
+  '[LOCK28] two admins who remove a third at once end on one chain of access lists',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      for (const one of [bo, eli]) await ana.runtime.locks.addAdmin(idOf(one));
+      await remove(world, ana);
+      await bo.visit();
+      await world.sleep(5000);
+      for (const admin of [ana, bo]) {
+        admin.acceptsOffers = false;
+        admin.runtime.setOnline(false);
+      }
+      for (const admin of [ana, bo]) await remove(world, admin, eli);
+      for (const { runtime } of [ana, bo]) runtime.setOnline(true);
+      await world.sleep(60_000);
+      for (const { runtime } of [ana, bo]) runtime.locks.answer(true);
+      await world.sleep(60_000);
+      expect([rootOf(bo), bo.mayWrite(eli)]).toEqual([rootOf(ana), false]);
+    }),
 );
 
 test(
@@ -167,7 +170,7 @@ test(
 );
 
 test.each(['the mailbox', 'a member'])(
-  '[LOCK31] five key rotations later, a code brings the founder back from %s',
+  '[LOCK31] five key rotations later, a recovery code brings the founder back from %s',
   source =>
     inClub(async ({ ana, bo, eli }, world) => {
       const code = await printCode(world, ana);
@@ -188,30 +191,33 @@ test.each(['the mailbox', 'a member'])(
     }),
 );
 
-test('[LOCK31] a space has not arrived if its only source leaves in the middle', { tags: 'slow' }, () =>
-  inClub(async ({ ana }, world) => {
-    const code = await printCode(world, ana);
-    const laptop = new Member(world, 'Laptop', await linkBy(world, code, ana));
-    world.host.isDown = true;
-    for (let pastes = 0; pastes < 30; pastes++) {
-      ana.append('x'.repeat(100_000));
-      await world.sleep(100);
-    }
-    await laptop.visit();
-    const claimed = claim(world, laptop, code, 120_000);
-    const { driver, replica } = laptop.runtime;
-    expect(await within(world.system, 10_000, driver, () => replica.delivered.length > 20)).toBe(true);
-    await ana.crash();
-    expect(await claimed).toBe(false);
-    expect(replica.delivered.length).toBeLessThan(ana.runtime.replica.delivered.length);
-    await ana.visit();
-    expect(await claim(world, laptop, code)).toBe(true);
-    expect(laptop.page.text().length).toBe(ana.page.text().length);
-  }),
+test(
+  '[LOCK31] a space does not count as recovered if its only source leaves mid-transfer',
+  { tags: 'slow' },
+  () =>
+    inClub(async ({ ana }, world) => {
+      const code = await printCode(world, ana);
+      const laptop = new Member(world, 'Laptop', await linkBy(world, code, ana));
+      world.host.isDown = true;
+      for (let pastes = 0; pastes < 30; pastes++) {
+        ana.append('x'.repeat(100_000));
+        await world.sleep(100);
+      }
+      await laptop.visit();
+      const claimed = claim(world, laptop, code, 120_000);
+      const { driver, replica } = laptop.runtime;
+      expect(await within(world.system, 10_000, driver, () => replica.delivered.length > 20)).toBe(true);
+      await ana.crash();
+      expect(await claimed).toBe(false);
+      expect(replica.delivered.length).toBeLessThan(ana.runtime.replica.delivered.length);
+      await ana.visit();
+      expect(await claim(world, laptop, code)).toBe(true);
+      expect(laptop.page.text().length).toBe(ana.page.text().length);
+    }),
 );
 
 test(
-  '[LOCK30] [LOCK26] the code of a removed person, and a replaced one, get no later key',
+  '[LOCK30] [LOCK26] the recovery code of a removed person, and a replaced code, get no later key',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, eli }, world) => {
@@ -233,7 +239,7 @@ test(
     }),
 );
 
-test('a code may be typed loosely, and a wrong character is noticed', () => {
+test('a recovery code may be typed loosely, and a wrong character is noticed', () => {
   const secret = Uint8Array.from({ length: 16 }, (_, at) => at);
   const text = formatCode(secret, 'example.org/club');
   expect(parseCode(` ${text.toLowerCase().replaceAll('-', ' ').replace('0', 'O')} `)).toEqual({

@@ -10,7 +10,7 @@ const rest = { tags: 'rest' };
 const codeOn = ({ person }: Browser) => person.record.current?.key;
 
 test(
-  '[LOCK32] a device that was away takes the code that a recovered device has made meanwhile',
+  '[LOCK32] a device that was offline adopts the recovery code that a recovered device has made meanwhile',
   rest,
   story(async ({ world, ana }) => {
     await ana.makeCode();
@@ -24,7 +24,7 @@ test(
 );
 
 test(
-  '[LOCK32] [LOCK40] a loss counts on a device that knows the reporter only through the lost device',
+  '[LOCK32] [LOCK40] a lost-device report counts on a device that knows the reporter only through the lost device',
   rest,
   story(async scene => {
     const { world, ana } = scene;
@@ -45,7 +45,7 @@ test(
 );
 
 test(
-  '[LOCK32] a loss does not bring back a code that the lost device had replaced',
+  '[LOCK32] a lost-device report does not bring back a recovery code that the lost device had replaced',
   { tags: 'slow' },
   story(async scene => {
     const { world, ana } = scene;
@@ -66,7 +66,7 @@ test(
 );
 
 test.each(['before', 'after'])(
-  '[LOCK33] [LOCK40] denying a thief’s code %s accepting the offer joins the recovered device',
+  '[LOCK33] [LOCK40] denying a thief’s recovery code %s accepting the proposed access list joins the recovered device',
   { tags: 'slow' },
   when =>
     story(async ({ world, ana, bo, code }) => {
@@ -97,7 +97,7 @@ test.each(['before', 'after'])(
 );
 
 test(
-  '[LOCK33] a thief’s code that the reporter never saw ends once the person confirms their own',
+  '[LOCK33] a thief’s recovery code that the reporter of the loss never saw is revoked once the person confirms their own',
   rest,
   story(async ({ world, ana }) => {
     const phone = await paired(world, ana);
@@ -116,7 +116,7 @@ test(
 );
 
 test(
-  '[LOCK32] no choice of a code has a number that cannot be outranked',
+  '[LOCK32] a recovery code chosen with the highest sequence number can still be replaced',
   rest,
   story(async ({ world, ana }) => {
     const phone = await paired(world, ana);
@@ -128,7 +128,7 @@ test(
 );
 
 test(
-  '[LOCK32] a new code replaces one that was made by a clock a year ahead',
+  '[LOCK32] a new recovery code replaces one that was made by a clock a year ahead',
   rest,
   story(async ({ world, ana }) => {
     const yearMs = 365 * 24 * 3_600_000;

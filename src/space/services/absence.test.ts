@@ -42,7 +42,7 @@ async function takeOver(world: VirtualWorld, member: Member): Promise<void> {
 }
 
 test(
-  '[AGREE33] a Raft leader stops once it has fetched a takeover, and both see what it confirmed before that',
+  '[AGREE33] a Raft leader stops once it learns that another device took over, and both see what it confirmed before that',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo }, world) => {
@@ -67,7 +67,7 @@ test(
     }),
 );
 
-test('[VOTE12] a choice is pending until the devices have met, and a takeover replaces it', () =>
+test('[VOTE12] a choice of who confirms bookings is pending until the devices have met, and a forced takeover replaces it', () =>
   inClub(async ({ ana, bo }, world) => {
     addSheet(ana);
     ana.group.confirmers.choose(idOf(bo));
@@ -107,20 +107,23 @@ test('[VOTE14] a chosen majority forms at once, and a voter that was replaced le
     expect(eli.group.confirmers.isLeftBehind).toBe(false);
   }));
 
-test('[VOTE11] one meeting of three does not end booking through the mailbox', { tags: 'rest' }, () =>
-  inClub(async ({ ana, bo, eli }, world) => {
-    addSheet(ana);
-    await Promise.all([bo.visit(), eli.visit()]);
-    await world.sleep(60_000);
-    await Promise.all([ana, bo, eli].map(one => one.crash()));
-    const state = await book(world, bo, 1);
-    for (const one of [ana, bo]) await visit(world, one);
-    expect(state()).toBe('confirmed');
-  }),
+test(
+  '[VOTE11] three devices being online together once does not end booking through the server mailbox',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana, bo, eli }, world) => {
+      addSheet(ana);
+      await Promise.all([bo.visit(), eli.visit()]);
+      await world.sleep(60_000);
+      await Promise.all([ana, bo, eli].map(one => one.crash()));
+      const state = await book(world, bo, 1);
+      for (const one of [ana, bo]) await visit(world, one);
+      expect(state()).toBe('confirmed');
+    }),
 );
 
 test(
-  '[AGREE34] [LOCK23] a guest who has met nobody goes on without the founder, confirms bookings, and is followed',
+  '[AGREE34] [LOCK23] a new device that has met nobody takes over from the founder, confirms bookings, and is followed',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo }, world) => {

@@ -34,7 +34,7 @@ async function uploadsAmong(others: number): Promise<number> {
 }
 
 test(
-  'a phone uploads at each short pause, but not in a class, which shares one address’s rate',
+  'a phone uploads at each short pause in typing, but not in a classroom that shares one IP address’s rate limit',
   { tags: 'rest' },
   async () => {
     expect(await uploadsAmong(1)).toBeGreaterThan(10);

@@ -13,7 +13,7 @@ import { nobleCrypto } from '../../base/crypto.ts';
 import { portsOf, run } from '../mailbox/ports.ts';
 
 test.each([0, 200])(
-  '[MAIL10] a removal outlives a folder that is lost after %i days',
+  '[MAIL10] a member’s removal survives the loss of the server’s folder after %i days',
   { tags: 'rest' },
   days =>
     inClub(async ({ ana, bo, eli }, world) => {
@@ -80,7 +80,7 @@ test(
 );
 
 test(
-  '[MAIL13] a device that has the new key, but not what the access list builds on, promises guests nothing',
+  '[MAIL13] a device that has the new key, but not the edits that the access list depends on, reports its mailbox sync as incomplete',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo }, world) => {
@@ -196,7 +196,7 @@ test(
 );
 
 test(
-  '[MAIL20] a round that began under the old key does not move a recovery code’s encrypted link',
+  '[MAIL20] a mailbox sync that began under the old key does not move a recovery code’s encrypted link',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo }, world) => {
@@ -212,7 +212,7 @@ test(
     }),
 );
 
-test('[MAIL7] a small edit gets through a line that breaks off the merged part', () =>
+test('[MAIL7] a small edit gets through a connection that aborts the larger merged upload', () =>
   inClub(async ({ ana }, world) => {
     ana.line = { delayMs: 20, uploadBytesMax: 600 };
     ana.append('a');
@@ -221,7 +221,7 @@ test('[MAIL7] a small edit gets through a line that breaks off the merged part',
   }));
 
 test(
-  '[MAIL10] noted access lists are renewed in time, and all come back after a loss, even across a crash',
+  '[MAIL10] access lists in earlier mailboxes are renewed before they expire, and all come back after a loss, even across a crash',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo }, world) => {
@@ -248,7 +248,7 @@ test(
 );
 
 test(
-  'a bug is reported with its cause and not blamed on the host, and the next round goes on',
+  'a bug is reported with its cause and not blamed on the server, and the next sync proceeds',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana }, world) => {
@@ -266,19 +266,22 @@ test(
     }),
 );
 
-test('an access list that is not followed ends without success', { tags: 'rest' }, () =>
-  inClub(async ({ ana: { runtime } }) => {
-    vi.spyOn(await runtime.locks.load(), 'onEffect').mockReturnValue();
-    expect(await runtime.locks.lock({ stay: [], name: 'Ana' })).toEqual({
-      ok: false,
-      reason: 'moving',
-      isSigned: true,
-    });
-  }),
+test(
+  'signing an access list reports failure if the device does not then switch to its key',
+  { tags: 'rest' },
+  () =>
+    inClub(async ({ ana: { runtime } }) => {
+      vi.spyOn(await runtime.locks.load(), 'onEffect').mockReturnValue();
+      expect(await runtime.locks.lock({ stay: [], name: 'Ana' })).toEqual({
+        ok: false,
+        reason: 'moving',
+        isSigned: true,
+      });
+    }),
 );
 
 test(
-  '[MAIL26] a label counts only for its own part, and only with a writer’s signature',
+  '[MAIL26] an upload’s summary counts only for that upload, and only with a writer’s signature',
   { tags: 'rest' },
   () =>
     inClub(async ({ ana, bo, eli }, world) => {

@@ -22,7 +22,7 @@ const put = ({ group }: Tab, value: number) =>
   new Promise(done => group.client.put('key', Uint8Array.of(value), done));
 const get = ({ group }: Tab) => new Promise(done => group.client.get('key', done));
 
-test('[AGREE35] a tab that answers keeps the first seat', { tags: 'rest' }, () =>
+test('[AGREE35] a tab that responds stays the primary tab', { tags: 'rest' }, () =>
   inBrowser(async (first, open) => {
     const second = await open();
     expect([first.group.tabIndex, second.group.tabIndex, first.browser.locks.thefts]).toEqual([0, 1, 0]);
@@ -30,7 +30,7 @@ test('[AGREE35] a tab that answers keeps the first seat', { tags: 'rest' }, () =
 );
 
 test(
-  '[AGREE36] [AGREE37] [AGREE38] a tab that thaws answers no stale read, keeps its edit, and takes a free seat',
+  '[AGREE36] [AGREE37] [AGREE38] a frozen tab that resumes serves no stale read, keeps its edit, and takes a free tab index',
   { tags: 'rest' },
   () =>
     inBrowser(async (first, open, world) => {
@@ -50,7 +50,7 @@ test(
     }),
 );
 
-test('[AGREE37] a tab that was only asleep answers once it has checked', () =>
+test('[AGREE37] a tab that was only asleep serves reads once it has checked that it is still primary', () =>
   inBrowser(async (first, _open, world) => {
     first.freezer.freeze();
     await world.sleep(60_000);
@@ -58,7 +58,7 @@ test('[AGREE37] a tab that was only asleep answers once it has checked', () =>
     expect(await get(first)).toMatchObject({ ok: true });
   }));
 
-test('[AGREE39] nothing is stolen from a released tab, which is named until it closes', () =>
+test('[AGREE39] the primary role is not stolen from a tab of an older release, which is reported until it closes', () =>
   inBrowser(async (first, open, world) => {
     const { locks } = first.browser;
     const released = new Freezer(world);

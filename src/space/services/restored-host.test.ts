@@ -45,16 +45,20 @@ const endsAgain = (way: (typeof ways)[number], keepsMailbox = true) =>
     expect(parts.filter(({ owner }) => owner === link.id)).toHaveLength(1);
   });
 
-test(`[MAIL27] a link ends again after a restore ${ways[0]}`, () => endsAgain(ways[0]));
-test.for(ways.slice(1))('[MAIL27] a link ends again after a restore %s', { tags: 'rest' }, way =>
-  endsAgain(way),
+test(`[MAIL27] a revoked link is revoked again after a server restore ${ways[0]}`, () => endsAgain(ways[0]));
+test.for(ways.slice(1))(
+  '[MAIL27] a revoked link is revoked again after a server restore %s',
+  { tags: 'rest' },
+  way => endsAgain(way),
 );
-test('[MAIL27] a link ends again with the mailbox switched off', { tags: 'rest' }, () =>
-  endsAgain(ways[0], false),
+test(
+  '[MAIL27] a revoked link is revoked again after a server restore, with the mailbox switched off',
+  { tags: 'rest' },
+  () => endsAgain(ways[0], false),
 );
 
 test.for(ways)(
-  '[MAIL27] the access list is back, and own changes are withdrawn, after a restore %s',
+  '[MAIL27] the access list is uploaded again, and own changes are withdrawn, after a server restore %s',
   { tags: 'rest' },
   way =>
     inClub(async ({ ana, bo }, world) => {

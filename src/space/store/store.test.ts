@@ -70,22 +70,28 @@ test('overwriting a value of 32 KiB 2,000 times never fills the store', { tags: 
   expect(await store.get('big')).toEqual(new Uint8Array(32 * 1024).fill(1999));
 });
 
-test('a token carries documents and store to another device', { tags: 'rest' }, async () => {
-  const ana = await open('ana', { signaling: [] });
-  const { link } = ana;
-  ana.document('list').map('items').set('milk', true);
-  await ana.store.transact(tx => tx.put('count', 1));
-  const token = await ana.token();
-  const bo = await open('bo', { link });
-  await expect(bo.reach(token, briefly())).rejects.toMatchObject({ name: 'TimeoutError' });
-  await expect(bo.store.get('count', { after: ana.store.token, ...briefly() })).rejects.toThrow(StoreFailure);
-  await ana.close();
-  await open('ana', { link });
-  await bo.reach(token);
-  expect(bo.document('list').map('items').get('milk')).toBe(true);
-  expect(await bo.store.get('count', { consistency: 'sequential' })).toBe(1);
-  await expect((await open('cy')).reach(token)).rejects.toThrow('belongs to another space');
-});
+test(
+  'a session token lets another device wait for the same documents and key-value state',
+  { tags: 'rest' },
+  async () => {
+    const ana = await open('ana', { signaling: [] });
+    const { link } = ana;
+    ana.document('list').map('items').set('milk', true);
+    await ana.store.transact(tx => tx.put('count', 1));
+    const token = await ana.token();
+    const bo = await open('bo', { link });
+    await expect(bo.reach(token, briefly())).rejects.toMatchObject({ name: 'TimeoutError' });
+    await expect(bo.store.get('count', { after: ana.store.token, ...briefly() })).rejects.toThrow(
+      StoreFailure,
+    );
+    await ana.close();
+    await open('ana', { link });
+    await bo.reach(token);
+    expect(bo.document('list').map('items').get('milk')).toBe(true);
+    expect(await bo.store.get('count', { consistency: 'sequential' })).toBe(1);
+    await expect((await open('cy')).reach(token)).rejects.toThrow('belongs to another space');
+  },
+);
 
 test(
   'a lock passes on when its holder closes, and fences what the holder does late',

@@ -54,7 +54,7 @@ test(
   },
 );
 
-test('carets are shared by who gives their presence', { tags: 'rest' }, async () => {
+test('carets are shared by editors that are given a presence', { tags: 'rest' }, async () => {
   const ana = await opened();
   const bo = await opened(ana.link);
   ana.presence.set({ name: 'Ana', colour: 2 });
@@ -71,7 +71,7 @@ test('carets are shared by who gives their presence', { tags: 'rest' }, async ()
   await expect.poll(() => bos.dom.querySelector('.cm-peer-name')).toBeNull();
 });
 
-test('a text that goes on under an editor that has ended is no error', async () => {
+test('editing a text after its editor was destroyed is no error', async () => {
   const ana = await opened();
   const text = ana.document('notes').text('body');
   const view = editorOf(text);

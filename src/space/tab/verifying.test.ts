@@ -37,7 +37,7 @@ test.each([
   { count: 40, isThere: true, by: [40] },
   { count: 40, isThere: false, by: [40] },
 ])(
-  '$count signatures, commit Worker there: $isThere: each has its answer, and one that is forged does not hold',
+  '$count signatures, commit Worker there: $isThere: each gets a result, and a forged one fails',
   async ({ count, isThere, by }) => {
     const { verifying, asked } = verifyingWith(isThere);
     const signed = await signedOnes(count);

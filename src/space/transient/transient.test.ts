@@ -57,7 +57,7 @@ function setUp() {
   return { transient, link, replica, wire, step, receive, heard, present };
 }
 
-test('versions without transient messages keep them from the replica, and ignore them', () => {
+test('versions without transient messages ignore them, and do not pass them to the replica', () => {
   for (const bytes of [message('x'.repeat(100)), encodePacket(state(1))])
     expect([isFileMessage(bytes), decodeFileMessage(bytes).ok]).toEqual([true, false]);
 });

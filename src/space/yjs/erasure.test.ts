@@ -11,7 +11,7 @@ beforeEach(() => void (network = new TestNetwork()));
 afterEach(() => network.close());
 
 test(
-  '[ERASE4] a Yjs document loses what was deleted, and merges what was written away',
+  '[ERASE4] erasing history removes a Yjs document’s deleted content, and merges offline edits',
   { ...soon, tags: 'rest' },
   async () => {
     const [ana, bo] = [await network.open('Ana', options), await network.open('Bo', options)];

@@ -14,7 +14,7 @@ const arrive = async (plan: Partial<Arrival>) =>
 const rest = { tags: 'rest', timeout: 120_000 };
 
 for (const interruption of interruptions)
-  test(`[START2] a guest's history is verified after this interruption: ${interruption}`, rest, () =>
+  test(`[START2] a new device's history is verified after this interruption: ${interruption}`, rest, () =>
     arrive({ interruption }),
   );
 for (const lie of lies.slice(1))
@@ -23,11 +23,15 @@ for (const lie of lies.slice(1))
     { tags: 'slow' },
     () => arrive({ lie }),
   );
-test('[START3] words on a false checkpoint outlast an erasure', { tags: 'slow' }, () =>
-  arrive({ seed: '127', past: 'compaction', lie: 'words', interruption: 'erasure' }),
+test(
+  '[START3] words typed on top of a forged checkpoint survive an erasure of history',
+  { tags: 'slow' },
+  () => arrive({ seed: '127', past: 'compaction', lie: 'words', interruption: 'erasure' }),
 );
-test('[MAIL18] a guest starts from the checkpoint in a restricted mailbox', rest, () =>
-  arrive({ byMailbox: true, past: 'lock' }),
+test(
+  '[MAIL18] a new device starts from the checkpoint in the server mailbox of a restricted space',
+  rest,
+  () => arrive({ byMailbox: true, past: 'lock' }),
 );
 
 const typed = 'a'.repeat(100);
@@ -52,7 +56,7 @@ function story(
 }
 
 story(
-  '[START1] a guest writes before a byte of history has come, and makes no backup, lock or checkpoint',
+  '[START1] a new device writes before any history has arrived, and makes no backup, access list or checkpoint',
   [],
   async (scene, guest) => {
     const { ana } = scene;
@@ -79,7 +83,7 @@ story(
 );
 
 story(
-  '[START1] a guest that wrote before the checkpoint arrived still has the page after a reload, without peers',
+  '[START1] a new device that wrote before the checkpoint arrived still has the page after a reload, without peers',
   [],
   async (scene, guest) => {
     const { ana } = scene;

@@ -151,8 +151,8 @@ describe('acknowledging', () => {
   });
 });
 
-describe('keeping', () => {
-  test('[SYNC10] nothing of a batch leaves before its commit was answered', () => {
+describe('durability', () => {
+  test('[SYNC10] no part of a batch is sent before its disk commit has completed', () => {
     const scene = settled(2);
     scene.slow(0, 800);
     const sentBefore = scene.peer(0).batchesSent.length;
@@ -167,7 +167,7 @@ describe('keeping', () => {
     expect(scene.peer(0).replica.status().keeping).toEqual({ type: 'kept' });
   });
 
-  test('[SYNC12] a full disk: said so, sent nothing; with room again everything arrives', () => {
+  test('[SYNC12] a full disk is reported and nothing is sent; with room again everything arrives', () => {
     const scene = settled(2);
     scene.type(0, 'kept. ');
     scene.run(500);
@@ -300,7 +300,7 @@ describe('tabs of one device', () => {
   });
 });
 
-test('[SYNC13] while a batch is being kept, further typing gathers and shares the next one', () => {
+test('[SYNC13] while a batch is being stored, further typing accumulates in the next one', () => {
   const scene = settled(2);
   scene.slow(0, 400);
   for (const letter of 'a burst of typing') scene.type(0, letter);

@@ -18,7 +18,7 @@ function gathered(replicas: number): Scene {
 const others = (scene: Scene, index: number) => scene.peer(index).replica.status().peers;
 
 test(
-  '[SYNC76] fourteen know each other, and none of them has more than eight links',
+  '[SYNC76] fourteen replicas know each other, and none has more than eight links',
   { tags: 'slow' },
   () => {
     const scene = gathered(14);
@@ -33,7 +33,7 @@ test(
 );
 
 test(
-  '[SYNC70] what one of fourteen types is with all of them in less than the round of a heartbeat, and hardly ever twice',
+  '[SYNC70] what one of fourteen replicas types reaches all within a heartbeat interval, and hardly ever twice',
   { tags: 'slow' },
   () => {
     const scene = gathered(14);
@@ -75,7 +75,7 @@ test(
 );
 
 test(
-  '[AGREE14][AGREE16] twelve, of whom nobody has links with all others, are one group: each learns, three vote, and what the farthest books all know',
+  '[AGREE14][AGREE16] twelve replicas without a full mesh form one Raft group: all learn, three vote, and all see the farthest one’s booking',
   { tags: 'slow' },
   () => {
     const scene = gathered(12);

@@ -16,7 +16,7 @@ vi.mock(import('../base/limits.ts'), async original => ({
 const visitors = (count: number, from = 0) =>
   Array.from({ length: count }, (_, n) => new Author(100 + from + n).certificate());
 
-test('[SYNC113] a newcomer to a full space reads everything, writes nothing, and is told', () => {
+test('[SYNC113] a newcomer to a space at its limit of logs reads everything, writes nothing, and is notified', () => {
   const scene = new Scene({ replicas: 2 });
   scene.type(0, 'Ana was here first.');
   scene.converge();
@@ -33,7 +33,7 @@ test('[SYNC113] a newcomer to a full space reads everything, writes nothing, and
   expect(scene.peer(0).replica.status().pill).toMatchObject({ type: 'together' });
 });
 
-test('[SYNC113] one log too many is refused, and what is there goes on', { tags: 'rest' }, () => {
+test('[SYNC113] a log beyond the limit is refused, and the existing logs continue', { tags: 'rest' }, () => {
   const scene = new Scene({ replicas: 2 });
   scene.type(0, 'one');
   scene.type(1, 'two');

@@ -51,7 +51,7 @@ function expectEqual(lones: readonly Lone[]): void {
   }
 }
 
-describe('named values of a log that two have written', () => {
+describe('named values in a forked log', () => {
   test('[SYNC55] both branches are in the document, whichever came first', () => {
     const [one, other] = copied(document => {
       document.map('cards').orSet('tags').add('stem');
@@ -76,7 +76,7 @@ describe('named values of a log that two have written', () => {
     expect(readers[0].replica.status().peers).toEqual([]);
   });
 
-  test('[SYNC55] who removed, cleared and overwrote what one branch says, knowing no other, meant that one', () => {
+  test('[SYNC55] a removal, clear or overwrite by a replica that knew only one branch affects only that branch', () => {
     const [one, other] = copied(document => {
       document.map('cards').register('first').set('stem');
       document.counter('votes').add(5);
@@ -116,7 +116,7 @@ describe('named values of a log that two have written', () => {
     expect(document.counter('votes').value).toBe(10);
   });
 
-  test('[SYNC56] both go on, and each writes under a name of its own', () => {
+  test('[SYNC56] both writers continue, each under its own replica id', () => {
     const [one, other] = copied(document => document.list('order').push('stem'));
     write(one, document => document.list('order').push('one'));
     write(other, document => document.list('order').push('other'));
@@ -256,7 +256,7 @@ const doing: fc.Arbitrary<Doing> = fc.oneof(
 );
 
 test(
-  '[SYNC55] after any edits and deliveries, all end with the same documents, as if the copy had had another name',
+  '[SYNC55] after any edits and deliveries, all end with the same documents, as if the clone had had another replica id',
   { tags: 'slow' },
   () => {
     fc.assert(

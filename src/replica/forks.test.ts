@@ -31,7 +31,7 @@ function readerOf(device: number, author: Author, ...batches: Batch[]): Lone {
   return lone;
 }
 
-describe('a log that two have written', () => {
+describe('a forked log, written by two clones of one device', () => {
   test('[SYNC53] both branches are kept, and read alike whichever came first', () => {
     const { certificate, one, other } = copied();
     const mine = [one.write('left '), one.write('more ')] as const;
@@ -58,7 +58,7 @@ describe('a log that two have written', () => {
     expect(states[0]?.clock.map(([, count]) => count).sort()).toEqual([1, 2, 3]);
   });
 
-  test('[SYNC55] who wrote on one branch, knowing no other, meant that one', () => {
+  test('[SYNC55] an edit by a replica that knew only one branch refers to that branch', () => {
     const { certificate, one, other } = copied();
     const [left, right] = [one.write('abc'), other.write('xyz')];
     const reader = new Lone({ device: 2 });
@@ -102,7 +102,7 @@ describe('a log that two have written', () => {
     expect(after.textAt(3)).toBe(lone.text());
   });
 
-  test('[SYNC53] what goes into a file holds both branches, and what is beyond a clock that knows one is the other', () => {
+  test('[SYNC53] an exported file holds both branches, and the changes beyond a clock that knows one branch are the other', () => {
     const { certificate, one, other } = copied();
     const mine = [one.write('left '), one.write('more ')] as const;
     const theirs = [other.write('right '), other.write('yet ')] as const;
@@ -128,7 +128,7 @@ describe('a log that two have written', () => {
     expect(theirs.filter(({ id }) => !rest.has(id))).toEqual([]);
   });
 
-  test('[SYNC50] replicas that count alike and differ find it by their roots, and end with the same', () => {
+  test('[SYNC50] replicas with equal clocks but different branches detect that by their Merkle roots, and converge', () => {
     const { certificate, one, other } = copied();
     const words = (whose: string) => [whose, 'are ', 'these '];
     const a = readerOf(2, one, certificate, ...words('mine ').map(word => one.write(word)));
@@ -141,7 +141,7 @@ describe('a log that two have written', () => {
     expect(a.text()).toContain('these are yours ');
   });
 
-  test('[SYNC51] also when one of them counts further', () => {
+  test('[SYNC51] replicas with different branches also converge when one branch is longer', () => {
     const { certificate, one, other } = copied();
     const words = (author: Author, count: number) =>
       Array.from({ length: count }, () => author.write(author === one ? '1 ' : '2 '));
@@ -153,7 +153,7 @@ describe('a log that two have written', () => {
     expect(a.text().length).toBe(26);
   });
 
-  test('[SYNC51] and when what waits for the other branch is of somebody else', () => {
+  test('[SYNC51] replicas also converge when the batch that waits for the other branch is by another author', () => {
     const { certificate, one, other } = copied();
     const [left, right] = [one.write('abc'), other.write('xyz')];
     const a = readerOf(2, one, certificate, left);
@@ -165,7 +165,7 @@ describe('a log that two have written', () => {
     expect(a.text()).toContain('on the right: xyz');
   });
 
-  test('[SYNC54] who acknowledged a number may have the other branch: the outbox has ours back until they have that', () => {
+  test('[SYNC54] a peer’s acknowledgement may be for the other branch, so our batch returns to the outbox until the peer has it', () => {
     const [lone, copy] = [new Lone({ device: 1 }), new Lone({ device: 1 })];
     const peer = new Author(2);
     lone.attachNetwork('link', peer.replicaId);
@@ -189,7 +189,7 @@ describe('a log that two have written', () => {
     expect(lone.outbox()).toEqual([]);
   });
 
-  test('[SYNC56] our own log: nothing is renamed under what is being typed, and our branch goes on', () => {
+  test('[SYNC56] when our own log forks, ids do not change under pending typing, and our branch continues', () => {
     const lone = new Lone({ device: 1 });
     const copy = new Author(1);
     copy.goOn(lone.certificate());

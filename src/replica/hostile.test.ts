@@ -29,15 +29,15 @@ function expectRefused(batch: Batch | Uint8Array, reason: string, { lone, author
   expect(lone.text()).toBe('still honest');
 }
 
-describe('batches nobody may bring', () => {
-  test('[SYNC2] a signature that does not hold', () => {
+describe('invalid batches from a hostile peer', () => {
+  test('[SYNC2] a batch with an invalid signature is refused', () => {
     const scene = acquainted();
     const { author } = scene;
     const forged = sign(author.header(), author.operations('forged'), new Author(7).device.deviceKey);
     expectRefused(forged, 'batch: signature', { lone: scene.lone, author: resumed(author) });
   });
 
-  test('[SYNC2] another signature over a batch that is known is no other batch', () => {
+  test('[SYNC2] a known batch with a different signature is not a new batch', () => {
     const { lone, author } = acquainted();
     const batch = author.write('once ');
     lone.batches('link', batch, batch);
@@ -48,14 +48,14 @@ describe('batches nobody may bring', () => {
     expect(lone.replica.clock.get(author.replicaId)).toBe(3);
   });
 
-  test('[SYNC5] another space', () => {
+  test('[SYNC5] a batch of another space is refused', () => {
     const scene = acquainted();
     const header = { ...scene.author.header(), spaceId: 'e'.repeat(32) as SpaceId };
     const body = { type: 'operations', firstCounter: 6, sections: [] } as const;
     expectRefused(sign(header, body, scene.author.device.deviceKey), 'batch: another space', scene);
   });
 
-  test('[SYNC3] a predecessor that is not the end of the log', () => {
+  test('[SYNC3] a batch whose predecessor is not the end of the log is refused', () => {
     const scene = acquainted();
     const { author, lone } = scene;
     const certificate = [...lone.replica.clock].length > 0 ? lone.kept[1] : undefined;
@@ -64,14 +64,14 @@ describe('batches nobody may bring', () => {
     expectRefused(sign(header, body, author.device.deviceKey), 'batch: broken-chain', scene);
   });
 
-  test('[SYNC3] counters that do not begin where the last batch stopped', () => {
+  test('[SYNC3] a batch whose counters do not continue from the last batch is refused', () => {
     const scene = acquainted();
     const body = { type: 'operations', firstCounter: 7, sections: [] } as const;
     const { author } = scene;
     expectRefused(sign(author.header(), body, author.device.deviceKey), 'batch: counter-jump', scene);
   });
 
-  test('[SYNC3] a broken chain that shows only once the predecessor is here', () => {
+  test('[SYNC3] a broken hash chain is detected once the predecessor arrives', () => {
     const { lone, author } = acquainted();
     const first = author.write('a');
     const jump = sign(
@@ -87,7 +87,7 @@ describe('batches nobody may bring', () => {
     expect(lone.replica.clock.get(author.replicaId)).toBe(3);
   });
 
-  test('[SYNC4] a certificate under another name, another slot or without the secret', () => {
+  test('[SYNC4] a certificate with another replica id or tab index, or made without the secret, is refused', () => {
     const stranger = new Author(3);
     const body = stranger.certificateBody();
     const key = stranger.device.deviceKey;
@@ -101,7 +101,7 @@ describe('batches nobody may bring', () => {
     for (const certificate of bad) expectRefused(certificate, 'batch: certificate');
   });
 
-  test('[SYNC4] a key of small order, under which any signature holds', () => {
+  test('[SYNC4] a key of small order, under which any signature verifies, is refused', () => {
     const deviceKey = new Uint8Array(32);
     deviceKey[0] = 1;
     const device = { deviceKey, sealingKey: new Uint8Array(32).fill(9) };
@@ -123,7 +123,7 @@ describe('batches nobody may bring', () => {
     );
   });
 
-  test('[SYNC1] a certificate in the middle of a log, or operations at its beginning', () => {
+  test('[SYNC1] a certificate in the middle of a log, or operations at its beginning, are refused', () => {
     const scene = acquainted();
     const { author } = scene;
     expectRefused(
@@ -138,7 +138,7 @@ describe('batches nobody may bring', () => {
     );
   });
 
-  test('[SYNC9] bytes that are no batch', () => {
+  test('[SYNC9] bytes that are not a batch are refused', () => {
     expectRefused(new Uint8Array(10), 'batch: short');
     expectRefused(new Uint8Array(200).fill(9), 'batch: unknown batch version');
   });
@@ -159,7 +159,7 @@ describe('batches nobody may bring', () => {
   });
 });
 
-describe('what later versions bring', () => {
+describe('batches from later versions', () => {
   function passedOn(lone: Lone, batch: Batch): boolean {
     lone.sent.length = 0;
     lone.attachNetwork('guest', new Author(9).replicaId);
@@ -205,8 +205,8 @@ describe('what later versions bring', () => {
   });
 });
 
-describe('stamps', () => {
-  test('[SYNC8] a stamp from far in the future is delivered, counted and not followed', () => {
+describe('hybrid logical clock timestamps', () => {
+  test('[SYNC8] a timestamp far in the future is delivered and counted, but does not advance our clock', () => {
     const { lone, author } = acquainted();
     author.stampMs = epochMs + lone.nowMs + clockDriftMaxMs + 60_000;
     lone.batches('link', author.write('tomorrow '));
@@ -215,14 +215,14 @@ describe('stamps', () => {
     expect(ownStamp(lone).wallMs).toBeLessThan(epochMs + lone.nowMs + 1000);
   });
 
-  test('[SYNC8] a stamp a little ahead is followed, so that ours comes after it', () => {
+  test('[SYNC8] a timestamp slightly ahead advances our clock, so that ours comes after it', () => {
     const { lone, author } = acquainted();
     author.stampMs = epochMs + lone.nowMs + 30_000;
     lone.batches('link', author.write('soon '));
     expect(ownStamp(lone)).toEqual({ wallMs: author.stampMs, logical: 1 });
   });
 
-  test('[SYNC8] no stamp can drive our own out of what a batch can carry', () => {
+  test('[SYNC8] no timestamp can push our clock beyond the range that a batch can encode', () => {
     const { lone, author } = acquainted();
     const stamp = { wallMs: epochMs + lone.nowMs + 30_000, logical: Number.MAX_SAFE_INTEGER };
     lone.batches(
@@ -267,7 +267,7 @@ describe('messages', () => {
     expect(lone.text()).toBe('still honest');
   });
 
-  test('[SYNC9] a message on a link that is gone is nothing', () => {
+  test('[SYNC9] a message on a closed link is ignored', () => {
     const { lone } = acquainted();
     lone.receiveBytes('nowhere', Uint8Array.of(6, 0));
     expect([...lone.replica.refusals.entries()]).toEqual([]);

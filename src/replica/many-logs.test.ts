@@ -43,7 +43,7 @@ describe('[SYNC110] with more logs than one batch can name', () => {
     expect([scene.textOf(0), scene.textOf(guest.index)]).toEqual(['here', 'here']);
   });
 
-  test('it opens from a snapshot, and goes on from there', { tags: 'slow' }, () => {
+  test('a replica opens from a snapshot, and continues from there', { tags: 'slow' }, () => {
     const scene = settled(1);
     scene.type(0, 'here');
     scene.run(5000);
@@ -61,7 +61,7 @@ describe('[SYNC110] with more logs than one batch can name', () => {
 });
 
 test(
-  '[SYNC110] a log that names more, as version 0.1 wrote it, is read and gone on with',
+  '[SYNC110] a log with too many dependencies per batch, as version 0.1 wrote it, is read and continued',
   { tags: 'rest' },
   () => {
     const bytes = readFileSync(releasedPath('a15199c', 'wide-log'));
@@ -86,7 +86,7 @@ test(
   },
 );
 
-describe('[SYNC111] with more logs than a clock says at once', () => {
+describe('[SYNC111] with more logs than fit into one version vector message', () => {
   test('members sync with each other, and no message names them all', { tags: 'slow' }, () => {
     const scene = settled(2);
     let largest = 0;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Line } from './line.testing.ts';
 
 test(
-  '[SYNC20] after 10,000 keystrokes offline, each a batch, both have all two round trips after the line is there',
+  '[SYNC20] after 10,000 offline keystrokes, each a batch, both replicas have everything two round trips after reconnecting',
   { tags: 'slow' },
   () => {
     const line = new Line(50);

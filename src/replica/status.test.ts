@@ -6,7 +6,7 @@ import { freshMs } from './full-copies.ts';
 const pill = (scene: Scene, index = 0) => scene.peer(index).replica.status().pill;
 
 test(
-  '[SYNC26] only here, until another device was ever seen; then alone, with what nobody else has',
+  '[SYNC26] the status is only-here until another device has been seen; then alone, with the changes that nobody else has',
   { tags: 'rest' },
   () => {
     const scene = new Scene({ replicas: 1 });
@@ -38,7 +38,7 @@ test(
   },
 );
 
-test('[SYNC26] offline counts the changes that wait, each once, and forgets them when they arrive', () => {
+test('[SYNC26] the offline status counts the waiting changes, each once, and forgets them when they arrive', () => {
   const scene = new Scene({ replicas: 2 });
   scene.run(3000);
   scene.partition();
@@ -58,7 +58,7 @@ test('[SYNC26] offline counts the changes that wait, each once, and forgets them
 });
 
 test(
-  '[SYNC26] together counts the devices that hold everything that is here, no matter who wrote it',
+  '[SYNC26] the together status counts the devices that hold everything that is here, no matter who wrote it',
   { tags: 'rest' },
   () => {
     const scene = new Scene({ replicas: 4 });
@@ -110,7 +110,7 @@ test(
   },
 );
 
-test('[SYNC18] a peer is silent when no chance explains it, and its link is dropped when it is dead', () => {
+test('[SYNC18] a peer is marked silent when its heartbeats are improbably late, and its link is dropped when it is dead', () => {
   const scene = new Scene({ replicas: 2 });
   scene.run(3000);
   const state = () => scene.peer(0).replica.status().peers[0]?.state;
@@ -132,7 +132,7 @@ test('[SYNC18] a peer is silent when no chance explains it, and its link is drop
   expect(state()).toBe('connected');
 });
 
-test('[SYNC18] who said goodbye is not shown as missing', () => {
+test('[SYNC18] a peer that said goodbye is not shown as missing', () => {
   const scene = new Scene({ replicas: 2 });
   scene.run(2000);
   scene.close(1);
@@ -141,7 +141,7 @@ test('[SYNC18] who said goodbye is not shown as missing', () => {
 });
 
 test(
-  '[SYNC18] who gave us up while we were off has not left: it is still shown when we are off again',
+  '[SYNC18] a peer that timed us out while we were offline has not left: it is still listed when we go offline again',
   { tags: 'rest' },
   () => {
     for (let offMs = 2500; offMs <= 5000; offMs += 250) {

@@ -115,7 +115,7 @@ function happen(scene: Scene, event: Happening): void {
 }
 
 test(
-  '[SYNC23] whatever happened, once everything works again all hold the same, and nothing kept is lost',
+  '[SYNC23] after any faults have healed, all replicas converge, and nothing that was stored is lost',
   { tags: 'rest' },
   () => {
     const scenes = fc.record({

@@ -122,9 +122,9 @@ function played(story: typeof steps extends fc.Arbitrary<infer Steps> ? Steps : 
   };
 }
 
-describe('what counts', () => {
+describe('which batches the access filter admits', () => {
   test(
-    '[LOCK1] [LOCK6] [LOCK7] access lists in force, writers and log are those of the plain rules, in any order',
+    '[LOCK1] [LOCK6] [LOCK7] the active access lists, writers and log match a reference model, in any order',
     { tags: 'slow' },
     () => {
       const seen = { several: 0, entered: 0, aside: 0, broughtAlong: 0 };
@@ -188,7 +188,7 @@ describe('what counts', () => {
     },
   );
 
-  test('[LOCK6] with one of two access lists, a newcomer by a link under the other is no writer for a moment', () => {
+  test('[LOCK6] with only one of two concurrent access lists, a newcomer invited under the other is briefly not a writer', () => {
     const club = new Club();
     const [ana, eli, mask] = ['Ana', 'Eli', 'Mask'].map(name => club.device(name)) as [
       Device,
@@ -244,7 +244,7 @@ describe('what counts', () => {
   });
 });
 
-describe('what a device says under an access list', () => {
+describe('the records that a device writes under an access list', () => {
   const club = new Club();
   const [ana, bo, fay] = ['Ana', 'Bo', 'Fay'].map(name => club.device(name)) as [Device, Device, Device];
   const accessList = club.lock(ana, [bo], [], {
@@ -262,7 +262,7 @@ describe('what a device says under an access list', () => {
     );
   const kindsOf = (gate: Gate) => gate.due().map(({ kind }) => kind);
 
-  test('the founder nothing, a listed device a receipt, a newcomer its entry, each once; a reader nothing', () => {
+  test('the founder writes nothing, a listed device a receipt, a newcomer its join record, each once; a reader nothing', () => {
     const byLink = { key: keyOf(club.secretUnder(accessList), seedOf('unknown yet')) };
     const gates = [opened(ana), opened(bo), opened(fay, byLink), opened(fay)];
     expect(gates.map(kindsOf)).toEqual([[], [5], [4], []]);
@@ -284,7 +284,7 @@ describe('what a device says under an access list', () => {
     expect(accessList.older.map(key => new Set(key).size > 8)).toEqual([true, true]);
   });
 
-  test('[LOCK18] under two access lists at once a device has them from the room that it has left', () => {
+  test('[LOCK18] under two concurrent access lists a device gets the older storage keys by its previous secret', () => {
     const both = [club.lock(ana, [bo], [accessList]), club.lock(ana, [bo], [accessList])];
     const rooms = [{ secret: club.keyringUnder(accessList).key.secret, leftMs: 0 }];
     const keys = opened(bo, {

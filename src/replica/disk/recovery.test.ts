@@ -44,7 +44,7 @@ function forgetful(): Scene {
   return scene;
 }
 
-test('[SYNC58] who was not closed in order asks first; what others know more of its log is taken back, and the slot has a new log', () => {
+test('[SYNC58] after an unclean shutdown a replica first asks its peers, fetches the lost end of its log, and starts a new log', () => {
   const scene = forgetful();
   scene.open(0);
   expect(scene.peer(0).replica.isRecovering).toBe(true);
@@ -67,7 +67,7 @@ test('[SYNC58] who was not closed in order asks first; what others know more of 
   expect(scene.peer(0).replica.status().takenBack).toBe(0);
 });
 
-test('[SYNC58] what is typed all the same becomes no batch while it asks', () => {
+test('[SYNC58] text typed while a replica asks peers for the end of its log becomes no batch yet', () => {
   const scene = forgetful();
   scene.open(0);
   const { replica } = scene.peer(0);
@@ -78,7 +78,7 @@ test('[SYNC58] what is typed all the same becomes no batch while it asks', () =>
   expect(replica.clock.get(replica.replicaId)).toBe(count);
 });
 
-test('[SYNC58] who is alone waits a moment and writes; both branches are kept', () => {
+test('[SYNC58] a recovering replica without peers waits briefly and writes; both branches of its forked log are kept', () => {
   const scene = forgetful();
   scene.partition([0], [1]);
   scene.open(0);
@@ -92,7 +92,7 @@ test('[SYNC58] who is alone waits a moment and writes; both branches are kept', 
   expect(scene.textOf(0)).toBe(scene.textOf(1));
 });
 
-test('[SYNC58] who was closed in order, or is known to nobody, does not ask', () => {
+test('[SYNC58] a replica that shut down cleanly, or that no peer knows, does not ask for the end of its log', () => {
   const scene = new Scene({ replicas: 2 });
   scene.run(3000);
   scene.type(0, 'words');
@@ -148,7 +148,7 @@ test(
   },
 );
 
-test('[SYNC65] a log whose end has come back is over all the same, once another took its place', () => {
+test('[SYNC65] a replaced log stays closed even after its lost end has been recovered', () => {
   const { scene } = acquainted(2);
   const { disk, node, replicaId } = scene.peer(0);
   scene.crash(0);

@@ -88,7 +88,7 @@ test('[SYNC40] a whole log that is gone from the disk is written again', () => {
 });
 
 test(
-  '[SYNC40] a pass goes on where the step before it ended, rests at its end, and finds nothing where nothing is wrong',
+  '[SYNC40] a scrub resumes where its last step ended, pauses at the end, and finds nothing on a healthy disk',
   { tags: 'rest' },
   () => {
     const { lone, batches } = kept();
@@ -117,7 +117,7 @@ test('[SYNC40] a disk that does not answer is not asked again, and one that fail
   expect(rewritten(other)).toEqual([]);
 });
 
-test('[SYNC40] the damaged record of where its own log ends is written again, and names the end', () => {
+test('[SYNC40] a damaged record of the end of the device’s own log is rewritten with the right position', () => {
   const { lone } = kept();
   const { replicaId } = lone.replica;
   lone.scrub = () => found([], [{ kind: 'head', replicaId }]);

@@ -25,7 +25,7 @@ const crashed = (scene: Scene, index = 0): void => {
 };
 
 test(
-  '[SYNC60] what the disk has is shown at once, unverified; then the log is read, replayed, and bears it out',
+  '[SYNC60] a stored snapshot is shown at once, unverified; then the log is replayed and confirms it',
   { tags: 'rest' },
   () => {
     const scene = written();
@@ -82,7 +82,7 @@ test(
 );
 
 test(
-  '[SYNC62] a replica says nothing before its log is read, and then speaks with those who were there first',
+  '[SYNC62] a replica sends nothing before its log is read, and then syncs with the peers that connected meanwhile',
   { tags: 'rest' },
   () => {
     const scene = written();
@@ -100,7 +100,7 @@ test(
 );
 
 test(
-  '[SYNC63] a log that is damaged behind its snapshot has the last word: opened anew, and whole again once a peer has sent what lacks',
+  '[SYNC63] a damaged log overrides its snapshot: the replica reopens, and is whole again once a peer has sent what is missing',
   { tags: 'rest' },
   () => {
     const scene = written();
@@ -130,7 +130,7 @@ test(
 );
 
 test(
-  '[SYNC63] so has a log that says something else than a snapshot whose sums are right',
+  '[SYNC63] a log overrides a snapshot that has valid checksums but different contents',
   { tags: 'rest' },
   () => {
     const scene = written();
@@ -157,7 +157,7 @@ test(
 );
 
 test(
-  '[SYNC64] a snapshot that is damaged, or does not go with what lies beyond it, is not opened from',
+  '[SYNC64] a snapshot that is damaged, or does not match the batches after it, is not used',
   { tags: 'rest' },
   () => {
     const scene = written();
@@ -188,7 +188,7 @@ test(
   },
 );
 
-test('[SYNC64] a space that has forked is opened from its log', { tags: 'rest' }, () => {
+test('[SYNC64] a space with a forked log opens from the log, not from a snapshot', { tags: 'rest' }, () => {
   const scene = written();
   const { disk } = scene.peer(0);
   scene.crash(0);
@@ -218,7 +218,7 @@ test('[SYNC64] a space that has forked is opened from its log', { tags: 'rest' }
   expect(scene.textOf(1)).toBe(scene.textOf(0));
 });
 
-test('[SYNC22] a disk that takes no snapshot takes what comes after', () => {
+test('[SYNC22] a disk that refuses a snapshot still stores later batches', () => {
   const scene = new Scene({ replicas: 2 });
   scene.run(3000);
   for (let edit = 0; edit < 40; edit++) {
@@ -240,7 +240,7 @@ test('[SYNC22] a disk that takes no snapshot takes what comes after', () => {
 });
 
 test(
-  '[SYNC65] whose log was taken over while its end could not be read goes on with the new one, whatever an older snapshot says',
+  '[SYNC65] a replica whose log was replaced while its end was unreadable continues the new log, whatever an older snapshot says',
   { tags: 'rest' },
   () => {
     const scene = written();

@@ -29,7 +29,7 @@ function writer(n: number): { author: Author; documents: Documents } {
 }
 const nobody = (): void => undefined;
 
-describe('one section a transaction', () => {
+describe('each transaction is one section of a batch', () => {
   test('[SYNC45] text and values under one id are two values and travel in one batch', () => {
     const ana = writer(1);
     const bo = writer(2);
@@ -137,14 +137,14 @@ describe('hostile sections', () => {
   });
 });
 
-describe('in a world', () => {
+describe('in a simulated network', () => {
   const same = (scene: Scene, id: DocumentId): void => {
     const states = scene.running().map(({ replica }) => encodeDocument(replica.document(id)).join());
     expect(new Set(states).size).toBe(1);
   };
 
   test(
-    '[SYNC23] cards moved on both sides of a split are each in one place afterwards, and no vote is lost',
+    '[SYNC23] cards moved on both sides of a partition are each in one place afterwards, and no vote is lost',
     { tags: 'rest' },
     () => {
       const scene = new Scene({ replicas: 4, seed: 9 });

@@ -127,7 +127,7 @@ test('paragraphs that somebody joins on purpose stay joined, no matter who opens
   expect(together(scene)).toBe(`${plan} quick\n\nlate`);
 });
 
-test('where the one behind the seam has an older app, the one before it closes the seam', () => {
+test('if the writer of the second of two merged texts has an older app, the first writer inserts the paragraph break', () => {
   const { scene, order } = strangers(2);
   const [first = 0, second = 0] = order;
   scene.type(first, plan);
@@ -136,7 +136,7 @@ test('where the one behind the seam has an older app, the one before it closes t
   expect(together(scene)).toBe(`${plan}\n\nquick`);
 });
 
-test('undo takes back the words of their writer, and not the line between', () => {
+test('undo removes the writer’s words, but not the paragraph break inserted by the merge', () => {
   const { scene, order } = strangers(2);
   const [first = 0, second = 0] = order;
   scene.type(first, plan);

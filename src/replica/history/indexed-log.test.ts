@@ -96,7 +96,7 @@ test(
   },
 );
 
-test('[SYNC122] a fork where memory lacks the log waits, and is refused then if its counters do not fit', () => {
+test('[SYNC122] a fork in a part of the log that is not in memory waits, and is then refused if its counters do not fit', () => {
   const { log, batches } = written(100);
   log.delivered.letGo(90);
   const nextCounter = 3 * (batches[40]!.sequence + 1);

@@ -20,7 +20,7 @@ function batch(name: string, ...on: readonly string[]): Batch {
 }
 const named = (batches: readonly DivergedBatch[]) => batches.map(({ id }) => id);
 
-test('the lanes end where one side builds on the other, in whatever order all of it came', () => {
+test('the two sides of a divergence end where one builds on the other, in any order of arrival', () => {
   const before = [batch('a1'), batch('b1', 'a1')];
   const mine = [batch('a2', 'a1', 'b1'), batch('a3', 'a2')];
   const theirs = [batch('b2', 'b1'), batch('c0', 'b2'), batch('c1', 'c0', 'b2')];
@@ -35,7 +35,7 @@ test('the lanes end where one side builds on the other, in whatever order all of
   }
 });
 
-test('what one side wrote alone leaves the other lane empty', () => {
+test('if only one side wrote, the other side of the divergence is empty', () => {
   const delivered = [batch('a1'), batch('a2', 'a1'), batch('b1', 'a2')];
   const lanes = divergenceSince(delivered, 1, ({ replicaId }) => replicaId === 'a');
   expect([named(lanes.mine), named(lanes.theirs)]).toEqual([['a2'], []]);

@@ -5,7 +5,7 @@ import { Scene } from '../../sim/sync/scene.testing.ts';
 const prints = (scene: Scene): string[] => scene.running().map(({ replica }) => toHex(replica.fingerprint()));
 
 test(
-  '[SYNC90] fingerprints part with the first change that one side lacks, and are one again when nobody lacks any',
+  '[SYNC90] fingerprints differ from the first change that one side lacks, and match again once both have all',
   { tags: 'rest' },
   () => {
     const scene = new Scene({ replicas: 5 });

@@ -5,7 +5,7 @@ import { spaceKeysOf } from '../../base/space-keys.ts';
 import { nobleCrypto as crypto } from '../../base/crypto.ts';
 import { firstIncarnation } from './first-incarnation.ts';
 
-test('the first words of a guest come after those of the founder', () => {
+test('the first words of a newcomer come after those of the founder', () => {
   const keys = spaceKeysOf(crypto, new Uint8Array(32).fill(7));
   const idOf = (name: string, isFounder: boolean) => {
     const device = { deviceKey: crypto.sha256(utf8(name)), sealingKey: new Uint8Array(32) };

@@ -6,7 +6,7 @@ import type { SyncMessage } from '../../sync/messages.ts';
 import { batchOf, breaksWithTypists, hunt, idOf, Ring } from '../ring.testing.ts';
 import { graftAfterMs, nameAfterMs, Broadcast } from './broadcast.ts';
 
-describe('a tree', () => {
+describe('a broadcast tree', () => {
   test('[SYNC70] after one batch, whatever is pushed comes to each member once', { tags: 'rest' }, () => {
     for (const seed of [1, 2, 3]) {
       const ring = new Ring(40, seed);
@@ -36,7 +36,7 @@ describe('a tree', () => {
     for (const seed of [1, 2, 3]) expect(breaksWithTypists(new Ring(30, seed))).toBeUndefined();
   });
 
-  test('[SYNC71] where it is torn, what was named is asked for, and the tree is whole again', () => {
+  test('[SYNC71] when the tree breaks, announced batches are requested, and the tree is repaired', () => {
     for (const seed of [1, 2, 3, 4]) {
       const ring = new Ring(40, seed);
       for (const n of [1, 2]) {
@@ -58,7 +58,7 @@ describe('a tree', () => {
     }
   });
 
-  test('[SYNC72] what is named and came meanwhile is not asked for', () => {
+  test('[SYNC72] an announced batch that has arrived meanwhile is not requested', () => {
     const ring = new Ring(20, 7);
     ring.write(0, 1);
     ring.run(2000);
@@ -70,7 +70,7 @@ describe('a tree', () => {
   });
 });
 
-describe('one member of it', () => {
+describe('one member of a broadcast tree', () => {
   const alone = (isCrowd: boolean, roundTripMs?: number) => {
     const sent: { peer: ReplicaId; message: SyncMessage }[] = [];
     const clock = { ms: 0 };
@@ -85,7 +85,7 @@ describe('one member of it', () => {
     return { broadcast, sent, clock };
   };
 
-  test('[SYNC73] where everyone is linked with everyone nothing is passed on, named or pruned', () => {
+  test('[SYNC73] in a full mesh nothing is forwarded, announced or pruned', () => {
     const { broadcast, sent, clock } = alone(false);
     broadcast.came(idOf(1), batchOf(1), true);
     broadcast.admitted(batchOf(1), idOf(1));
@@ -131,19 +131,22 @@ describe('one member of it', () => {
     [100, 200],
     [900, 500],
     [undefined, 500],
-  ])('[SYNC71] with a round trip of %s ms, a named batch is asked for after %i ms', (roundTripMs, waitMs) => {
-    const { broadcast } = alone(true, roundTripMs);
-    broadcast.named(idOf(1), ['ab'.repeat(16)]);
-    expect(broadcast.nextDueMs()).toBe(waitMs);
-  });
+  ])(
+    '[SYNC71] with a round trip of %s ms, an announced batch is requested after %i ms',
+    (roundTripMs, waitMs) => {
+      const { broadcast } = alone(true, roundTripMs);
+      broadcast.named(idOf(1), ['ab'.repeat(16)]);
+      expect(broadcast.nextDueMs()).toBe(waitMs);
+    },
+  );
 
-  test('[SYNC75] what came in answer to a request is left to clocks', () => {
+  test('[SYNC75] a batch received in answer to a request is not broadcast, but left to anti-entropy', () => {
     const { broadcast, sent } = alone(true);
     broadcast.admitted(batchOf(1), idOf(1));
     expect(sent).toEqual([]);
   });
 
-  test('[SYNC71] names that never come true are forgotten once each of their givers was asked', () => {
+  test('[SYNC71] announced batches that never arrive are forgotten once each announcer was asked', () => {
     const { broadcast, sent, clock } = alone(true);
     const keys = ['ab'.repeat(16), 'cd'.repeat(16)];
     for (const peer of [1, 2]) broadcast.named(idOf(peer), keys);

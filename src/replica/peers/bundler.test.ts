@@ -95,7 +95,7 @@ function idleGroup(): { scene: Scene; groupOf: (index: number) => RaftGroup } {
 }
 
 test(
-  '[SYNC130] an idle link carries one message a second, except between voters and to released peers',
+  '[SYNC130] an idle link carries one message a second, except between Raft voters and to peers of older releases',
   { tags: 'rest' },
   () => {
     const { scene, groupOf } = idleGroup();

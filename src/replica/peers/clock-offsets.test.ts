@@ -21,7 +21,7 @@ const noteOf = (...offsets: readonly number[]) =>
     0,
   );
 
-test('[SYNC94] the middle of all clocks is right; where there are two middles nobody knows', () => {
+test('[SYNC94] the median of all clocks counts as right; with two medians neither clock is blamed', () => {
   expect(noteOf()).toBeUndefined();
   expect(noteOf(clockDriftMaxMs)).toBeUndefined();
   expect(noteOf(-2 * hourMs)).toEqual({ aheadMs: 2 * hourMs, isOurs: false });
@@ -121,7 +121,7 @@ test('[SYNC94] a peer that sends no time, and whose timestamps are far ahead, is
   expect(lone.replica.status().clockNote).toEqual({ aheadMs: -hourMs, isOurs: false });
 });
 
-test('[SYNC94] what peers that say no time tell of our stamps counts for as long as they go on', () => {
+test('[SYNC94] what peers that send no time report about our timestamps counts for as long as they keep reporting it', () => {
   const { lone } = among(3);
   lone.edit([{ from: 0, to: 0, insert: 'x' }]);
   const ahead = () => {
@@ -138,7 +138,7 @@ test('[SYNC94] what peers that say no time tell of our stamps counts for as long
   expect(ahead()).toBeUndefined();
 });
 
-test('[SYNC93] a batch is on as many devices as have said so, ours once it is kept', () => {
+test('[SYNC93] a batch counts as on each device that acknowledged it, and on ours once it is stored', () => {
   const { lone, authors } = among(2);
   lone.edit([{ from: 0, to: 0, insert: 'mine' }]);
   lone.pass(100);

@@ -22,7 +22,7 @@ function acquainted(): { lone: Lone; author: Author } {
 const other = (digit: string) => digit.repeat(32) as ReplicaId;
 
 describe('links', () => {
-  test('[SYNC15] hello is the first word and is repeated until it is answered', () => {
+  test('[SYNC15] hello is the first message and is repeated until it is answered', () => {
     const lone = new Lone();
     lone.step({ type: 'link-up', linkId: 'link' });
     expect(lone.sent.map(({ message }) => message.type)).toEqual(['hello']);
@@ -151,7 +151,7 @@ describe('links', () => {
 });
 
 describe('asking', () => {
-  test('[SYNC21] what its author sends anyway is asked of another only after a grace', () => {
+  test('[SYNC21] a batch that its author pushes anyway is requested from another peer only after a grace period', () => {
     const { lone, author } = acquainted();
     const second = new Author(2);
     lone.attachNetwork('second', second.replicaId);
@@ -365,7 +365,7 @@ describe('presence', () => {
     expect(lone.drops).toEqual([]);
   });
 
-  test('[SYNC27] a page that is hidden says so at once, on the lane that loses nothing, and says it when it is seen again', () => {
+  test('[SYNC27] a hidden page announces that at once on the reliable channel, and again when it becomes visible', () => {
     const { lone, author } = acquainted();
     const reader = new Presence(author.replicaId);
     for (const away of [true, false]) {
@@ -380,7 +380,7 @@ describe('presence', () => {
     }
   });
 
-  test('a disk that is kept is said at once, and anything else than a plain yes is no', () => {
+  test('persistent storage is announced at once, and any value but a plain yes means no', () => {
     const { lone, author } = acquainted();
     const reader = new Presence(author.replicaId);
     for (const kept of [true, false]) {
@@ -408,7 +408,7 @@ describe('presence', () => {
     }
   });
 
-  test('[SYNC24] presence goes with the link, and a new session speaks although it counts anew', () => {
+  test('[SYNC24] presence ends with the link, and a new session’s presence is accepted although its counter restarts', () => {
     const { lone, author } = acquainted();
     const client = clientOf(author.replicaId);
     lone.receive('link', { type: 'presence', update: presenceUpdate(client, 100, state) });

@@ -83,8 +83,8 @@ class Lone {
   }
 }
 
-describe('a notice', () => {
-  test('[SYNC100] is signed and goes to all neighbours, soon after the caret moved and when the disk is at rest', () => {
+describe('a notice (a member’s signed presence and state hash, flooded to peers)', () => {
+  test('[SYNC100] is signed and goes to all neighbours, soon after the caret moves and when disk writes have settled', () => {
     const lone = new Lone();
     lone.notices.tick(0);
     lone.passUntil(0);
@@ -106,7 +106,7 @@ describe('a notice', () => {
     expect(lone.sent.at(-1)?.[1].stateHash).toEqual(hashOf(2));
   });
 
-  test('[SYNC100] where everyone is linked with everyone nothing is said', () => {
+  test('[SYNC100] is not sent in a full mesh', () => {
     const lone = new Lone();
     lone.crowd = false;
     lone.notices.tick(0);
@@ -114,7 +114,7 @@ describe('a notice', () => {
     expect(lone.notices.nextDueMs()).toBe(Infinity);
   });
 
-  test('[SYNC101] is taken once, and passed on to all but those that brought it', () => {
+  test('[SYNC101] is accepted once, and forwarded to all but the peers that sent it', () => {
     const lone = new Lone();
     lone.neighbours = [idOf(1), idOf(2), idOf(3)];
     const notice = noticeOf(5);
@@ -145,7 +145,7 @@ describe('a notice', () => {
     expect(lone.sent.slice(1).map(([, { replicaId }]) => replicaId)).toEqual([idOf(7), idOf(8)]);
   });
 
-  test('[SYNC102] that the member did not sign moves nobody, and goes no further', () => {
+  test('[SYNC102] that the member did not sign is neither applied nor forwarded', () => {
     const lone = new Lone();
     lone.notices.came(idOf(1), { ...noticeOf(5), update: Uint8Array.of(66) });
     expect(lone.refused).toEqual(['notice: signature']);
@@ -155,7 +155,7 @@ describe('a notice', () => {
     expect(lone.came).toEqual([idOf(5)]);
   });
 
-  test('[SYNC102] of another session than the record’s waits for the record; of one who is gone, for ever', () => {
+  test('[SYNC102] from a new session waits for that session’s membership record; from a departed member, it is never applied', () => {
     const lone = new Lone();
     const later = noticeOf(5, { session: sessionOf(50) });
     lone.notices.came(idOf(1), noticeOf(5, { sequence: 40 }));
@@ -180,7 +180,7 @@ describe('a notice', () => {
     expect(lone.agreed).toEqual([idOf(5), idOf(6)]);
   });
 
-  test('[SYNC104] a new neighbour is sent all known notices, except those that it sent itself', () => {
+  test('[SYNC104] of every known member is sent to a new neighbour, unless that neighbour sent it', () => {
     const lone = new Lone();
     lone.notices.came(idOf(1), noticeOf(5));
     lone.notices.came(idOf(1), noticeOf(3));
@@ -193,7 +193,7 @@ describe('a notice', () => {
     expect(told.map(([peer, { replicaId }]) => [peer, replicaId])).toEqual([[idOf(3), idOf(5)]]);
   });
 
-  test('[SYNC102] names that nobody has fill no more than their room', () => {
+  test('[SYNC102] from an unknown member takes bounded memory, and does not block those of known members', () => {
     const lone = new Lone();
     for (let n = 100; n < 100 + 2 * noticesMax; n++)
       lone.notices.came(idOf(1), noticeOf(n % 250, { session: sessionOf(n) }));

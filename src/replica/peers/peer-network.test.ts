@@ -24,7 +24,7 @@ function write(lone: Lone): void {
   lone.pass(1000);
 }
 
-test('who has written alone before there could be others tells them the same as anybody', () => {
+test('a replica that wrote before its networking was loaded tells peers the same as any other', () => {
   const lone = new Lone({ isAlone: true });
   write(lone);
   expect(lone.kept).toHaveLength(2);

@@ -7,7 +7,7 @@ import { Author, Lone, page } from '../lone.testing.ts';
 const elsewhere = 'e0'.repeat(16) as DocumentId;
 const shown = (text: string) => ({ type: 'shown', documentId: page, text });
 
-describe('the peer that is asked', () => {
+describe('a peer that is asked for a preview', () => {
   /** A replica whose log has `count` batches of one author. */
   function reader(count: number, text = 'a'): { lone: Lone; author: Author } {
     const lone = new Lone();
@@ -27,7 +27,7 @@ describe('the peer that is asked', () => {
     expect(lone.refused('look: again')).toBe(1);
   });
 
-  test('[SYNC80] shows no short log, and nothing of what is not here', () => {
+  test('[SYNC80] sends no preview for a short log, or for a document that it lacks', () => {
     const short = reader(8).lone;
     short.receive('newcomer', { type: 'look', documentId: page });
     const long = reader(previewBatchesMin).lone;

@@ -104,7 +104,7 @@ test('[AGREE26] an epoch record of version 2 keeps its bytes, and its signature 
 });
 
 test(
-  '[LOCK13] a tab that knows nothing of the access list leaves the rows of a member under it alone',
+  '[LOCK13] a tab that does not know the access list leaves alone the Raft records stored under it',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo } = await club('ana');
@@ -140,7 +140,7 @@ test(
 );
 
 test(
-  '[LOCK8] a removed voter that comes back by a reading link with its rows makes no majority',
+  '[LOCK8] a removed voter that returns by a read-only link with its Raft records makes no majority',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, eli, cy } = await club();
@@ -200,7 +200,7 @@ test(
 const nothing = { type: 'group', told: { type: 'changed' } } as const;
 
 test(
-  '[LOCK12] no epoch record from before the key rotation or by a removed device moves anybody',
+  '[LOCK12] no Raft epoch record from before the key rotation, or by a removed device, is adopted',
   { tags: 'rest' },
   async () => {
     expect(await cyBringsElisEpochRecord()).toEqual(nobodyIsMoved);
@@ -208,7 +208,7 @@ test(
 );
 
 test(
-  '[LOCK12] where all followed the highest epoch before the key rotation, the group begins again',
+  '[LOCK12] if all had adopted the highest possible Raft epoch before the key rotation, the group restarts',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, eli } = await club('eli');
@@ -223,7 +223,7 @@ test(
   },
 );
 
-test('[LOCK12] an epoch under an access list begins in the first terms, whichever were used up', () => {
+test('[LOCK12] a Raft epoch under an access list restarts its terms, even if they were exhausted', () => {
   const log = foundingLog([1]);
   const record = { ...highestEpochRecord({ deviceKey: new Uint8Array(32) }).record, term: counterMax + 1 };
   const last = { index: 1, term: counterMax };
@@ -235,7 +235,7 @@ test('[LOCK12] an epoch under an access list begins in the first terms, whicheve
 });
 
 test(
-  '[LOCK12] a device that leads the removed one’s epoch does not carry it under the access list',
+  '[LOCK12] a leader of a removed device’s Raft epoch does not continue that epoch under the new access list',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, eli, cy } = await club('bo');
@@ -261,7 +261,7 @@ test(
 );
 
 test(
-  '[AGREE27] the decider stays and is away: nobody begins without it, and nothing is lost',
+  '[AGREE27] if the Raft leader stays a member but is offline, nobody begins an epoch without it, and nothing is lost',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, eli, cy } = await club('bo');
@@ -291,7 +291,7 @@ test('[AGREE27] one of three voters is removed and replaced', { tags: 'rest' }, 
 });
 
 test(
-  '[AGREE27] the signer leaves at once: an always-on copy goes on, and a newcomer joins',
+  '[AGREE27] if the access list’s signer leaves at once, an always-on copy continues the Raft group, and a newcomer joins',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo } = await club('bo');
@@ -341,7 +341,7 @@ test(
 );
 
 test(
-  '[AGREE28] the decider is removed: the signer begins again, and the unheard is a conflict',
+  '[AGREE28] if the Raft leader is removed, the access list’s signer begins a new epoch, and bookings it never saw are conflicts',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, eli, cy } = await club('eli');
@@ -359,7 +359,7 @@ test(
 );
 
 test(
-  '[AGREE28] a member beside the signer that knows more begins in its place',
+  '[AGREE28] a member that knows more of the Raft log than the access list’s signer begins the new epoch instead',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, eli } = await club('eli');
@@ -372,7 +372,7 @@ test(
 );
 
 test(
-  '[AGREE28] the signer waits for a decider that has handed on to the removed device',
+  '[AGREE28] the access list’s signer waits for a Raft leader that has handed over to the removed device',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, eli, cy } = await club('bo');
@@ -390,7 +390,7 @@ test(
 );
 
 test(
-  '[AGREE28] nobody begins while the signer is away, and it begins when it is back',
+  '[AGREE28] nobody begins a Raft epoch while the access list’s signer is offline, and the signer does when it returns',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, cy } = await club('eli');
@@ -405,7 +405,7 @@ test(
 );
 
 test(
-  '[AGREE28] a new root, two access lists at once, and one after them: each begins an epoch',
+  '[AGREE28] a new chain of access lists, two concurrent lists, and one after them each begin a Raft epoch',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, cy } = await club('ana');
@@ -460,7 +460,7 @@ test(
 );
 
 test(
-  '[AGREE27] whatever happens around key rotations, all end as one group and no booking goes untold',
+  '[AGREE27] whatever happens around key rotations, all end in one Raft group and no booking’s outcome goes unreported',
   { tags: 'rest' },
   async () => {
     for (let seed = 0; seed < share(8); seed++) {

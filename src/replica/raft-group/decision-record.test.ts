@@ -89,7 +89,7 @@ test('[AGREE31] a follower records only what the leader has not, and after a whi
 });
 
 test(
-  '[AGREE32] a restored device goes on from the record in a higher epoch, whose entries count',
+  '[AGREE32] a restored device continues from the recorded decisions in a higher Raft epoch, whose entries count',
   { tags: 'rest' },
   async () => {
     const { world, ana, bo, anas } = await two();

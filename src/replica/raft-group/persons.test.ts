@@ -79,7 +79,7 @@ class Store {
 const idsOf = (...devices: readonly Device[]): readonly DeviceId[] => devices.map(({ id }) => id).sort();
 
 describe('[AGREE22] two devices are one person’s when both have signed that', () => {
-  test('one signature is a question to the other, and the answer ends it', () => {
+  test('one signature asks the other device to confirm, and its answer closes the request', () => {
     const store = new Store();
     store.same(phone, laptop, 1, [phone]);
     expect(store.read().of(phone.id)).toEqual([phone.id]);
@@ -101,7 +101,7 @@ describe('[AGREE22] two devices are one person’s when both have signed that', 
     expect(store.read().questions).toHaveLength(2);
   });
 
-  test('any byte that is changed makes it none', { tags: 'rest' }, () => {
+  test('changing any byte invalidates the signed statement', { tags: 'rest' }, () => {
     const store = new Store();
     store.same(phone, laptop, 1);
     const [version] = [...store.versions.values()] as [Version];
@@ -116,7 +116,7 @@ describe('[AGREE22] two devices are one person’s when both have signed that', 
   });
 });
 
-describe('[AGREE23] a device is taken out by another of its person’s or by the founder', () => {
+describe('[AGREE23] a device is unpaired by another device of its person, or by the founder', () => {
   const three = (): Store => {
     const store = new Store();
     store.same(phone, laptop, 1);
@@ -124,14 +124,14 @@ describe('[AGREE23] a device is taken out by another of its person’s or by the
     return store;
   };
 
-  test('those that remain stay together, though they met through it', () => {
+  test('the remaining devices stay one person, although they were paired through the removed one', () => {
     const store = three();
     store.takeOut(laptop, phone);
     expect(store.read().of(phone.id)).toEqual(idsOf(phone, tablet));
     expect(store.read().of(laptop.id)).toEqual([laptop.id]);
   });
 
-  test('neither itself nor a stranger takes it out, also when that one is of the person later', () => {
+  test('neither the device itself nor a stranger can unpair it, even a stranger who is paired later', () => {
     const store = three();
     store.takeOut(laptop, stranger);
     store.takeOut(laptop, laptop);
@@ -141,7 +141,7 @@ describe('[AGREE23] a device is taken out by another of its person’s or by the
     expect(store.read().of(laptop.id)).toEqual([laptop.id]);
   });
 
-  test('one that was taken out takes nobody out, and brings no other in', () => {
+  test('an unpaired device can neither unpair nor pair another', () => {
     const store = three();
     const before = store.read().threadsOf(laptop.id);
     store.takeOut(laptop, phone);
@@ -151,7 +151,7 @@ describe('[AGREE23] a device is taken out by another of its person’s or by the
     expect(store.read().of(laptop.id)).toEqual(idsOf(laptop, stranger));
   });
 
-  test('what is written again, or under a key that was there before, does not come first', () => {
+  test('a statement that is rewritten, or stored under an older key, does not gain precedence', () => {
     const store = three();
     const before = store.read().threadsOf(laptop.id);
     const early = personKeyOf('0'.repeat(32));
@@ -163,7 +163,7 @@ describe('[AGREE23] a device is taken out by another of its person’s or by the
     expect(store.read().of(phone.id)).toEqual(idsOf(phone, tablet));
   });
 
-  test('what is written again does not bring it back; what both sign anew does', () => {
+  test('rewriting an old statement does not pair a device again; one newly signed by both does', () => {
     const store = three();
     const old = [...store.versions.values()];
     store.takeOut(laptop, phone);
@@ -227,7 +227,7 @@ test(
   },
 );
 
-describe('[AGREE24] who releases what another device has booked signs that', () => {
+describe('[AGREE24] cancelling another device’s booking needs a signature', () => {
   const requestId = `${laptop.id}.00112233445566aa`;
   const statement: Statement = { type: 'released', wish: requestId, who: 'Ana', wallMs: 1_800_000_000_000 };
   const valueOf = (by: readonly Device[], space = spaceId): Uint8Array => {
@@ -235,7 +235,7 @@ describe('[AGREE24] who releases what another device has booked signs that', () 
     return store.versions.get(personKeyOf(store.say(statement, by, space)))!.value!;
   };
 
-  test('the trace says who and when; one that nobody signed, or for another request, says nothing', () => {
+  test('the record says who cancelled and when; one that is unsigned, or for another request, is ignored', () => {
     const release = { by: phone.id, who: 'Ana', wallMs: 1_800_000_000_000 };
     expect(readRelease(requestId, valueOf([phone]), readable)).toEqual(release);
     expect(readRelease(`${requestId}0`, valueOf([phone]), readable)).toBeUndefined();
@@ -243,7 +243,7 @@ describe('[AGREE24] who releases what another device has booked signs that', () 
     expect(readRelease(requestId, valueOf([phone], elsewhere), readable)).toBeUndefined();
   });
 
-  test('another device of its person may, and the founder where there is none', () => {
+  test('another device of the same person may cancel, and the founder if there is none', () => {
     const store = new Store();
     expect(store.read().canRelease(founder.id, laptop.id)).toBe(true);
     expect(store.read().canRelease(phone.id, laptop.id)).toBe(false);

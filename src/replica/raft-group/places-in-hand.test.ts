@@ -26,7 +26,7 @@ function take(world: Groups, tab: Tab): string | undefined {
 }
 
 test(
-  '[AGREE21] each device books some ahead and gives them out alone, while the decider is away',
+  '[AGREE21] each device reserves some tickets ahead and hands them out alone while the Raft leader is offline',
   { tags: 'rest' },
   async () => {
     const { world, tabs } = await sellers(2, 40);
@@ -53,7 +53,7 @@ test(
 );
 
 test(
-  '[AGREE21] when few are left all hand back, and nobody books ahead again',
+  '[AGREE21] when few tickets are left, all devices return their reserves and nobody reserves again',
   { tags: 'rest' },
   async () => {
     const { world, tabs } = await sellers(3, 60);
@@ -72,7 +72,7 @@ test(
   },
 );
 
-test('[AGREE21] names that were drawn while many places were free do not take the last ones', async () => {
+test('[AGREE21] reservations prepared while many tickets were free do not take the last ones', async () => {
   const { world, tabs, offer } = await sellers(2, 40);
   const [ana, bo] = tabs as [Tab, Tab];
   const hasDrawn = async () =>
@@ -92,7 +92,7 @@ test('[AGREE21] names that were drawn while many places were free do not take th
   expect(bo.group.view().decides).toBe(true);
 });
 
-test('[AGREE21] a disk that refuses gives nothing out; what was taken as a page died is handed back', async () => {
+test('[AGREE21] a device whose disk fails hands out no ticket; one claimed during a crash is returned', async () => {
   const { world, tabs } = await sellers(2, 40);
   const [ana, bo] = tabs as [Tab, Tab];
   world.until(() => bo.client.inHand(raffle) === 3);
@@ -112,7 +112,7 @@ test('[AGREE21] a disk that refuses gives nothing out; what was taken as a page 
 });
 
 test(
-  '[AGREE21] through kills and cuts every place has one owner, and what was given stays given',
+  '[AGREE21] through crashes and partitions every ticket has one owner, and one that was handed out stays so',
   { tags: 'slow' },
   async () => {
     for (let seed = 0; seed < 4; seed++) {

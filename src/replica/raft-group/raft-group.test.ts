@@ -32,7 +32,7 @@ function book(tab: Tab, requestId: string): { answer: Answer<Wished> | undefined
 const stateOf = (tab: Tab, requestId: string): string | undefined => tab.client.decisionOf(requestId)?.type;
 
 test(
-  '[AGREE1] one device made the space: it decides alone, and says so; a second learns and votes not',
+  '[AGREE1] the device that created the space decides alone, and reports that; a second joins as a non-voting learner',
   { tags: 'rest' },
   async () => {
     const world = new Groups();
@@ -59,7 +59,7 @@ test(
   },
 );
 
-test('[AGREE2] only the maker of the space founds; a newcomer learns of it from anyone', async () => {
+test('[AGREE2] only the creator of the space founds the Raft group; a newcomer learns of it from anyone', async () => {
   const world = new Groups();
   const bo = await world.add();
   const cleo = await world.add();
@@ -77,7 +77,7 @@ test('[AGREE2] only the maker of the space founds; a newcomer learns of it from 
 });
 
 test(
-  '[AGREE3] the same place wished on both sides of a split is confirmed once, on the side of the majority',
+  '[AGREE3] the same place requested on both sides of a partition is confirmed once, on the majority side',
   { tags: 'rest' },
   async () => {
     const { world, tabs } = await five();
@@ -106,7 +106,7 @@ test(
 );
 
 test(
-  '[AGREE4] a killed leader is followed by another; what was asked of it twice is one',
+  '[AGREE4] a killed leader is replaced, and a request that was sent twice is applied once',
   { tags: 'rest' },
   async () => {
     const { world, tabs } = await five();
@@ -187,7 +187,7 @@ test(
 );
 
 test(
-  '[AGREE8] a tab that is hidden for long hands over; one that freezes does so at once',
+  '[AGREE8] a leader whose tab is hidden for long hands over leadership; one that freezes does so at once',
   { tags: 'rest' },
   async () => {
     const { world, tabs } = await five();
@@ -206,7 +206,7 @@ test(
   },
 );
 
-test('[AGREE8] who decides alone hands that on when hidden, and not when it is closed', async () => {
+test('[AGREE8] a sole voter hands over its vote when its tab is hidden, but not when it is closed', async () => {
   const world = new Groups();
   const [ana, bo] = [await world.add({ isFounder: true }), await world.add()];
   const decider = () => world.leader?.group.view().protection;
@@ -231,7 +231,7 @@ test('[AGREE8] who decides alone hands that on when hidden, and not when it is c
 });
 
 test(
-  '[AGREE19] each device counts for how long it is there, over its lives, and the group has it written',
+  '[AGREE19] each device counts its time online, across restarts, and the group records it',
   { tags: 'slow' },
   async () => {
     const world = new Groups();
@@ -254,7 +254,7 @@ test(
   },
 );
 
-test('[AGREE20] a hold is over when its time of day is, though nobody decided meanwhile', async () => {
+test('[AGREE20] a temporary reservation expires at its wall-clock time, even if there was no leader meanwhile', async () => {
   const world = new Groups();
   const [ana, bo] = [await world.add({ isFounder: true }), await world.add()];
   world.until(() => bo.group.view().decides);
@@ -277,7 +277,7 @@ test('[AGREE20] a hold is over when its time of day is, though nobody decided me
 });
 
 test(
-  '[AGREE20] a clock that jumps ahead does not cancel a hold whose confirmation is in the log',
+  '[AGREE20] a clock that jumps ahead does not cancel a temporary reservation whose confirmation is in the log',
   { tags: 'rest' },
   async () => {
     const { world, tabs } = await five();
@@ -531,7 +531,7 @@ const memberOf = (tab: Tab): number | undefined => {
 };
 
 test(
-  '[AGREE18] a store that knows that it is a copy has a number of its own: no side of a split has a majority by one voter twice',
+  '[AGREE18] a database known to be a copy gets its own member id, so no side of a partition counts one voter twice',
   { tags: 'rest' },
   async () => {
     const { world, voter, here, there } = await copiedVoter({ isOriginal: true });
@@ -554,7 +554,7 @@ test(
 );
 
 test(
-  '[AGREE18] two stores that cannot know which is the copy: as soon as they meet, neither is the member that both were',
+  '[AGREE18] when two databases cannot tell which is the copy, both give up their shared member id as soon as they meet',
   { tags: 'rest' },
   async () => {
     const { world, voter, here, there } = await copiedVoter();

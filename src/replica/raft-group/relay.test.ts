@@ -102,7 +102,7 @@ test('[AGREE15] what a neighbour changes, makes up or turns to another is refuse
 });
 
 test(
-  '[AGREE15] nobody is made to pass on without end: not round in circles, not more than its share, nothing but standings and frames',
+  '[AGREE15] relaying is bounded: no loops, a quota for each peer, and only status messages and Raft frames',
   { tags: 'rest' },
   async () => {
     const { world, tabs } = await chain(4);

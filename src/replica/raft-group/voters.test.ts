@@ -36,7 +36,7 @@ test('[VOTE13] a voter that comes back votes at once under a new leader, and a n
   expect(votersOf(bo)).toEqual(tabs.slice(0, 3));
 });
 
-test('[VOTE14] five vote without waiting to be stable, and three of them decide in a split', async () => {
+test('[VOTE14] five members become voters without waiting to be stable, and three of them decide in a partition', async () => {
   const { world, tabs } = await group(5, majorityOf(5), 5);
   const [ana, bo, ...others] = tabs;
   world.split(ana, bo);

@@ -85,7 +85,7 @@ test(
 describe.each([
   ['decides', [released, current, current]],
   ['follows', [current, released, current]],
-])('beside a released member that %s', (_, versions) => {
+])('beside a member of an older release that %s', (_, versions) => {
   async function mixed() {
     const { world, clients } = await oneDecider(versions);
     return { world, clients, old: clients[versions.indexOf(released)]!, young: clients[2] };

@@ -151,7 +151,7 @@ test('[STORE3] a commit whose answer never comes is in doubt and runs once; one 
   expect(bo.keys()).toEqual({ ok: true, value: ['first'] });
 });
 
-test('[STORE2] a moved head costs a second commit and no second run; a phantom costs a run', async () => {
+test('[STORE2] an unrelated concurrent write costs a second commit but no rerun of the transaction; a phantom costs a rerun', async () => {
   const { clients } = await oneDecider();
   const [ana, bo] = clients;
   const runsIf = (key: string, attempts = 10) => {

@@ -106,7 +106,7 @@ describe('delivery', () => {
     );
   });
 
-  test('[SYNC6] the frontier is what nothing known builds on', () => {
+  test('[SYNC6] the frontier is the set of batches that no known batch depends on', () => {
     fc.assert(
       fc.property(histories, batches => {
         const log = new BatchLog(nobleCrypto);
@@ -141,7 +141,7 @@ describe('refusals', () => {
     return { log, writer, batches };
   }
 
-  test('[SYNC3] a predecessor of another place or another log breaks the chain', () => {
+  test('[SYNC3] a predecessor at another position or in another log breaks the hash chain', () => {
     const { log, writer, batches } = begun();
     const other = new Writer(1);
     log.admit(other.write(), () => undefined);

@@ -99,7 +99,7 @@ describe('released bytes', () => {
   const certificateId = 'a5e8ebe4097d01d9aa5f36416493e48d9a57f1a9bfcee7b8d0229bd00512abd5';
   const start = `01${keys.spaceId}${replicaId}`;
 
-  test('[SYNC2] a certificate is pinned', () => {
+  test('[SYNC2] the encoding of a certificate is pinned', () => {
     const batch = batchOf(first, certificateFor(nobleCrypto, keys, replicaId, device, 0));
     const proof = '789f4a9c4c0edaff96adcbfd17c2635c63c69fcf0c79ab39efb503b29960da65';
     const unsigned =
@@ -116,7 +116,7 @@ describe('released bytes', () => {
     expect(read(batch.bytes)).toEqual(batch);
   });
 
-  test('[SYNC2] operations are pinned', () => {
+  test('[SYNC2] the encoding of operations is pinned', () => {
     const insert = {
       type: 'insert',
       id: { replicaId, counter: 0 },

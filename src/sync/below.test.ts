@@ -24,24 +24,28 @@ function written(turns: readonly { readonly by: number; readonly seen: number }[
 }
 const turns = fc.array(fc.record({ by: fc.nat(3), seen: fc.nat(15) }), { minLength: 1, maxLength: 25 });
 
-test('[SYNC112] heads and a number say exactly what a disk lacks', { tags: 'rest' }, () => {
-  fc.assert(
-    fc.property(turns, fc.infiniteStream(fc.boolean()), (some, chance) => {
-      const log = written(some);
-      const part = new BatchLog(nobleCrypto);
-      const all = [...log.delivered] as Batch[];
-      for (const batch of all) if (chance.next().value) part.admit(batch, () => undefined);
-      fc.pre(part.delivered.length > 0);
-      const missing = missingBelow(log, [...part.frontier], part.delivered.length);
-      expect(new Set(missing)).toEqual(new Set(all.filter(({ id }) => !part.has(id))));
-      const held = new HeldClock(log);
-      mergeAllBut(log, held, missing!);
-      expect(new Map(held)).toEqual(part.clock);
-    }),
-  );
-});
+test(
+  '[SYNC112] a peer’s latest batch ids and batch count determine exactly what it lacks',
+  { tags: 'rest' },
+  () => {
+    fc.assert(
+      fc.property(turns, fc.infiniteStream(fc.boolean()), (some, chance) => {
+        const log = written(some);
+        const part = new BatchLog(nobleCrypto);
+        const all = [...log.delivered] as Batch[];
+        for (const batch of all) if (chance.next().value) part.admit(batch, () => undefined);
+        fc.pre(part.delivered.length > 0);
+        const missing = missingBelow(log, [...part.frontier], part.delivered.length);
+        expect(new Set(missing)).toEqual(new Set(all.filter(({ id }) => !part.has(id))));
+        const held = new HeldClock(log);
+        mergeAllBut(log, held, missing!);
+        expect(new Map(held)).toEqual(part.clock);
+      }),
+    );
+  },
+);
 
-test('heads that we lack, or a number that does not fit, say nothing', () => {
+test('latest batch ids that we lack, or a count that does not fit, determine nothing', () => {
   const log = written([{ by: 0, seen: 0 }]);
   const first = log.delivered.at(0)!;
   expect(missingBelow(log, [first.id], 1)).toEqual([log.delivered.at(1)]);

@@ -89,9 +89,9 @@ function model(batches: readonly Batch[]): { names: Map<BatchId, ReplicaId>; clo
   return { names, clock };
 }
 
-describe('forks', () => {
+describe('forked logs', () => {
   test(
-    '[SYNC53] names and clocks follow from the set of batches alone, whichever branch came first',
+    '[SYNC53] branch ids and version vectors depend only on the set of batches, whichever branch came first',
     { tags: 'rest' },
     () => {
       fc.assert(
@@ -122,7 +122,7 @@ describe('forks', () => {
     },
   );
 
-  test('[SYNC53] clocks that follow the reported splits equal the clock of the log', () => {
+  test('[SYNC53] version vectors updated from the reported forks equal that of the log', () => {
     fc.assert(
       fc.property(trees, batches => {
         const clock = new Map<ReplicaId, number>();
@@ -141,7 +141,7 @@ describe('forks', () => {
     );
   });
 
-  test('[SYNC54] by clocks alone, a replica that knows some of the branches gets everything that it lacks', () => {
+  test('[SYNC54] by version vectors alone, a replica that knows some branches of a forked log gets everything that it lacks', () => {
     fc.assert(
       fc.property(
         trees,
@@ -163,7 +163,7 @@ describe('forks', () => {
     );
   });
 
-  test('[SYNC54] what a branch builds on elsewhere is seen as soon as it waits', () => {
+  test('[SYNC54] a branch’s dependencies on other logs are visible while it still waits for them', () => {
     const log = new BatchLog(nobleCrypto);
     const first = after(0, undefined);
     const [mine, theirs] = [after(0, first), after(0, first)];
@@ -178,7 +178,7 @@ describe('forks', () => {
     expect(log.longestWaiting).toBeUndefined();
   });
 
-  test('[SYNC55] a name means what its author had seen of the log, and both branches by their own names', () => {
+  test('[SYNC55] a replica id refers to the branch that the author had seen, and each branch has its own id for authors who saw both', () => {
     const log = new BatchLog(nobleCrypto);
     const first = after(0, undefined);
     const [left, right] = [after(0, first), after(0, first)];
@@ -223,7 +223,7 @@ describe('forks', () => {
     expect(log.waitingCount).toBe(0);
   });
 
-  test('[SYNC53] branches beyond what a copied profile can have are refused', () => {
+  test('[SYNC53] more branches than a cloned browser profile can produce are refused', () => {
     const log = new BatchLog(nobleCrypto);
     const first = after(0, undefined);
     log.admit(first, () => undefined);

@@ -57,8 +57,8 @@ function take(log: BatchLog, batches: readonly Batch[]): void {
 /** The clock of a peer that knows as much. */
 const heardOf = (log: BatchLog): VectorClock => new Map(log.clock);
 
-describe('seals', () => {
-  test('[SYNC65] a certificate that seals is read as it was written, and refused when it does not depend on what it seals', () => {
+describe('closing a log by the certificate of its successor', () => {
+  test('[SYNC65] a certificate that closes a log round-trips, and is refused unless it depends on the end of that log', () => {
     const old = logOf('ana', 0, 3);
     const [first] = logOf('ana', 1, 1, old.end).batches;
     const decoded = decodeBatch(nobleCrypto, first?.bytes ?? new Uint8Array());
@@ -70,7 +70,7 @@ describe('seals', () => {
     });
   });
 
-  test('[SYNC65] only an earlier incarnation of the same slot can be sealed; what seals anything else begins its log and seals nothing', () => {
+  test('[SYNC65] only an earlier log of the same device and tab can be closed; a certificate that names another begins its log and closes nothing', () => {
     const [old, other] = [logOf('ana', 1, 3), logOf('ben', 0, 2)];
     for (const pretender of [logOf('ana', 2, 1, other.end), logOf('ana', 0, 1, old.end)]) {
       const log = new BatchLog(nobleCrypto);
@@ -80,7 +80,7 @@ describe('seals', () => {
     }
   });
 
-  test('[SYNC66] a sealed log folds out of clocks, one after the other, and comes back whole', () => {
+  test('[SYNC66] closed logs are omitted from version vectors, one after the other, and restored in full', () => {
     const a = logOf('ana', 0, 4);
     const b = logOf('ana', 1, 2, a.end);
     const c = logOf('ana', 2, 3, b.end);
@@ -99,7 +99,7 @@ describe('seals', () => {
     expect(whole).toEqual(log.clock);
   });
 
-  test('[SYNC66] nothing is folded for a peer that may not know the seal, and what has come beyond it is counted', () => {
+  test('[SYNC66] a closed log is not omitted for a peer that may not know that it is closed, and batches beyond its end are counted', () => {
     const old = logOf('ana', 0, 4);
     const next = logOf('ana', 1, 2, old.batches[1]?.id);
     const log = new BatchLog(nobleCrypto);
@@ -111,7 +111,7 @@ describe('seals', () => {
   });
 
   test(
-    '[SYNC66] whatever was known at some moment of a chain of logs, folding and unfolding gives it back',
+    '[SYNC66] omitting closed logs from a version vector and restoring them is lossless, at any point in a chain of logs',
     { tags: 'rest' },
     () => {
       fc.assert(

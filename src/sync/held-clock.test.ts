@@ -25,7 +25,7 @@ const step = fc.oneof(
   fc.record({ type: fc.constant('clear' as const) }),
 );
 
-test('a held clock gives the same counts as counting over all logs, whatever is heard and delivered', () => {
+test('a peer’s incrementally tracked version vector gives the same counts as a full recount, whatever is acknowledged and delivered', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), steps => {
       const log = new BatchLog(nobleCrypto);

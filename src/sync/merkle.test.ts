@@ -92,7 +92,7 @@ describe('the tree', () => {
   });
 });
 
-describe('a walk', () => {
+describe('a comparison of two Merkle trees', () => {
   test('[SYNC33] tells each side exactly what it lacks', { tags: 'rest' }, () => {
     fc.assert(
       fc.property(sets, sets, sets, (both, mine, theirs) => {
@@ -141,19 +141,23 @@ describe('a walk', () => {
     }
   });
 
-  test('[SYNC35] what does not fit into an answer is found by the next walk', { tags: 'slow' }, () => {
-    const all = Array.from({ length: 2 * merkleKeysMax }, (_, n) => keyOf(n));
-    const [few, many] = [treeOf(all.slice(0, 40)), treeOf(all)];
-    let walks = 0;
-    for (; ; walks++) {
-      const { lacks, isCut, messages } = walk([few, many]);
-      for (const message of messages) expect(message.length).toBeLessThan(merkleAnswerBytesMax + 100);
-      for (const key of keysOf(many, [...lacks[0]])) few.add(key);
-      if (!isCut) break;
-    }
-    expect(few.size).toBe(all.length);
-    expect(walks).toBeLessThan(10);
-  });
+  test(
+    '[SYNC35] differences that do not fit into an answer are found by the next comparison',
+    { tags: 'slow' },
+    () => {
+      const all = Array.from({ length: 2 * merkleKeysMax }, (_, n) => keyOf(n));
+      const [few, many] = [treeOf(all.slice(0, 40)), treeOf(all)];
+      let walks = 0;
+      for (; ; walks++) {
+        const { lacks, isCut, messages } = walk([few, many]);
+        for (const message of messages) expect(message.length).toBeLessThan(merkleAnswerBytesMax + 100);
+        for (const key of keysOf(many, [...lacks[0]])) few.add(key);
+        if (!isCut) break;
+      }
+      expect(few.size).toBe(all.length);
+      expect(walks).toBeLessThan(10);
+    },
+  );
 });
 
 describe('released bytes', () => {

@@ -21,8 +21,8 @@ const token: fc.Arbitrary<SessionToken> = fc.record({ reads: clock, writes: cloc
 const missing = (session: SessionToken, at: VectorClock) =>
   missingFrom(session, seen => countAhead(seen, at));
 
-describe('[SYNC59] a session', () => {
-  test('is kept by a copy exactly when its clock covers all that was read and written', () => {
+describe('[SYNC59] a session token', () => {
+  test('is satisfied by a replica exactly when its clock covers all that was read and written', () => {
     fc.assert(
       fc.property(token, clock, (session, at) => {
         const all = covers(at, session.reads) && covers(at, session.writes);
@@ -32,7 +32,7 @@ describe('[SYNC59] a session', () => {
     );
   });
 
-  test('never forgets: what broke it before reading or writing more breaks it after', () => {
+  test('is monotonic: a replica that fails it still fails it after more reads or writes', () => {
     fc.assert(
       fc.property(
         token,
@@ -85,7 +85,7 @@ describe('[SYNC59] a session', () => {
    * only where the session is kept. The history must have all four guarantees, both in what that
    * person saw and in what each write builds on.
    */
-  test('going only where it is kept gives all four guarantees', () => {
+  test('gives all four session guarantees if only replicas that satisfy it are used', () => {
     const step = fc.oneof(
       fc.record({ type: fc.constant('tell' as const), from: fc.nat({ max: 2 }), to: fc.nat({ max: 2 }) }),
       fc.record({ type: fc.constant('read' as const), at: fc.nat({ max: 2 }) }),

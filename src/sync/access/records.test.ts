@@ -27,7 +27,7 @@ const batches = [
   bo.record({ type: 'receipt', signer: bo.key, under: [accessList.batch.id] }),
 ];
 
-test('an access list, a link, an entry and a receipt keep their bytes', () => {
+test('access lists, invitation links, join records and receipts keep their encoding', () => {
   expect(batches.map(({ id, bytes }) => `${String(bytes.length)} ${id}`)).toMatchInlineSnapshot(`
     [
       "407 208d963f26179f4a0595be4e6d7f1e4dab3dfb943fb3343d27e8e9778dc4350c",
@@ -41,7 +41,7 @@ test('an access list, a link, an entry and a receipt keep their bytes', () => {
   );
 });
 
-test('each is signed, and is no record any more with any bit changed', { tags: 'rest' }, () => {
+test('each access record is signed, and is invalid with any bit changed', { tags: 'rest' }, () => {
   const holds = (bytes: Uint8Array) => {
     const record = decodeRecord(club.crypto, club.spaceId, bytes);
     return record !== undefined && isSigned(nobleCurves, record);
@@ -92,22 +92,26 @@ test('[LOCK9] [LOCK17] an access list gives its key to the devices on its list a
   expect(toHex(accessList.batch.bytes)).not.toContain(toHex(key));
 });
 
-test('the largest access list fits into a note, and the fullest note into a signal', { tags: 'rest' }, () => {
-  const plain = new Club();
-  const founder = plain.device('x'.repeat(accessListNameBytesMax));
-  const before = Array.from({ length: concurrentAccessListsMax }, () => plain.lock(founder, []));
-  const stay = Array.from({ length: accessListDevicesMax - 1 }, (_, n) => plain.device(String(n)));
-  const older = Array.from({ length: olderKeysMax }, () => new Uint8Array(32));
-  expect(plain.lock(founder, stay, before, { older }).batch.bytes.length).toBeLessThan(noteBytesMax);
-  const note = encodeNote({
-    have: before.map(({ batch }) => batch.id).sort(),
-    accessLists: [new Uint8Array(noteBytesMax)],
-  });
-  const signal = encodeSignal({ dial: '', data: { type: 'note', text: toBase64Url(note) } });
-  expect(((signal.length + 64) * 4) / 3).toBeLessThan(signalBytesMax);
-});
+test(
+  'the largest access list fits into a catch-up message, and the fullest such message into a signal',
+  { tags: 'rest' },
+  () => {
+    const plain = new Club();
+    const founder = plain.device('x'.repeat(accessListNameBytesMax));
+    const before = Array.from({ length: concurrentAccessListsMax }, () => plain.lock(founder, []));
+    const stay = Array.from({ length: accessListDevicesMax - 1 }, (_, n) => plain.device(String(n)));
+    const older = Array.from({ length: olderKeysMax }, () => new Uint8Array(32));
+    expect(plain.lock(founder, stay, before, { older }).batch.bytes.length).toBeLessThan(noteBytesMax);
+    const note = encodeNote({
+      have: before.map(({ batch }) => batch.id).sort(),
+      accessLists: [new Uint8Array(noteBytesMax)],
+    });
+    const signal = encodeSignal({ dial: '', data: { type: 'note', text: toBase64Url(note) } });
+    expect(((signal.length + 64) * 4) / 3).toBeLessThan(signalBytesMax);
+  },
+);
 
-test('a talk in an old room brings each side the access lists that it lacks, and ends', () => {
+test('an exchange in the signaling room of an old key brings each side the access lists that it lacks, and terminates', () => {
   const plain = new Club();
   const founder = plain.device('Ana');
   const first = plain.lock(founder, []);

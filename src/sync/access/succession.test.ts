@@ -77,7 +77,7 @@ describe('the founder', () => {
     expect(outcome(successionOf(holder(bo, club.keyringUnder(first)), [first, forged]))).toEqual({});
   });
 
-  test('[LOCK1] [LOCK6] may sign two at once: who is on both lists has one key, in either order', () => {
+  test('[LOCK1] [LOCK6] may sign two access lists at once: a device on both ends with one key, in either order', () => {
     const beside = club.lock(ana, [bo, cy], [first], older(2));
     for (const received of [
       [first, second, beside],
@@ -102,7 +102,7 @@ describe('the founder', () => {
 describe('any other first access list', () => {
   const byBo = club.lock(bo, [cy], [], older(2));
 
-  test('[LOCK15] is an offer, also the maker’s own in a space whose secret names nobody', () => {
+  test('[LOCK15] needs the user’s acceptance, even the creator’s own in a space whose secret names no founder', () => {
     expect(outcome(successionOf(holder(cy), [byBo]))).toEqual({ offer: [byBo] });
     expect(outcome(successionOf(holder(cy, club.keyringUnder(first)), [first, byBo]))).toEqual({
       offer: [byBo],
@@ -112,22 +112,25 @@ describe('any other first access list', () => {
     expect(outcome(successionOf(holder(ana, emptyKeyring, old), [first]))).toEqual({ follow: [first] });
   });
 
-  test.each([1, 2])('[LOCK15] is followed by its signer, whom the founder’s root %i left out', count => {
-    const founders = club.lock(ana, [], [], older(count));
-    const own = club.lock(eli, [ana, bo], [], older(1));
-    const { follow } = successionOf(holder(eli), [founders, own]);
-    expect(follow?.accessLists).toEqual([own]);
-    const moved = holder(eli, went(eli, holder(eli), follow));
-    expect(outcome(successionOf(moved, [founders, own]))).toEqual({});
-    expect(outcome(successionOf(holder(ana), [founders, own])).follow).toEqual([founders]);
-  });
+  test.each([1, 2])(
+    '[LOCK15] is adopted by its signer, whom the founder’s chain of access lists %i left out',
+    count => {
+      const founders = club.lock(ana, [], [], older(count));
+      const own = club.lock(eli, [ana, bo], [], older(1));
+      const { follow } = successionOf(holder(eli), [founders, own]);
+      expect(follow?.accessLists).toEqual([own]);
+      const moved = holder(eli, went(eli, holder(eli), follow));
+      expect(outcome(successionOf(moved, [founders, own]))).toEqual({});
+      expect(outcome(successionOf(holder(ana), [founders, own])).follow).toEqual([founders]);
+    },
+  );
 
   test('[LOCK14] gives way to an access list of the founder that lists its signer', () => {
     const own = club.lock(bo, [], [], older(1));
     expect(outcome(successionOf(holder(bo), [first, own]))).toEqual({ follow: [first] });
   });
 
-  test('[LOCK15] is none if it was declined, comes from a removed device, or is from a time that was left', () => {
+  test('[LOCK15] is ignored if it was declined, comes from a removed device, or is outdated', () => {
     const under = club.keyringUnder(first);
     expect(outcome(successionOf(holder(cy, withDeclined(under, rootOf(byBo))), [first, byBo]))).toEqual({});
     expect(outcome(successionOf(holder(cy, under), [first, club.lock(eli, [cy], [], older(9))]))).toEqual({});
@@ -135,7 +138,7 @@ describe('any other first access list', () => {
   });
 });
 
-describe('an offer that leaves a device out', () => {
+describe('a proposed access list that leaves a device out', () => {
   const offer = club.lock(bo, [cy], [], older(1));
   const receipt = (signer: Device, accessList: AccessList) =>
     readRecord(
@@ -185,11 +188,11 @@ describe('an offer that leaves a device out', () => {
   });
 });
 
-describe('a link that is opened on a copy', () => {
+describe('an invitation link opened on a device that already has the space', () => {
   const opened = (secret: Uint8Array, keyring: Keyring = club.keyringUnder(first)) =>
     withLink(keyring, keyOf(secret, seedOf('new')), true);
 
-  test('[LOCK16] moves it once its access list is seen', () => {
+  test('[LOCK16] switches the device to its key once its access list is seen', () => {
     const keyring = opened(club.secretUnder(first, second));
     expect(keyring.key?.secret).toBe(secretUnder(first));
     expect(outcome(successionOf(holder(cy, keyring), [first]))).toEqual({});
@@ -198,7 +201,7 @@ describe('a link that is opened on a copy', () => {
     expect(moved.invited).toBeUndefined();
   });
 
-  test('[LOCK16] moves it nowhere if a removed device made it up, and only asks if that has a root of its own', () => {
+  test('[LOCK16] changes nothing if a removed device made it up, and only asks the user if it starts its own chain of access lists', () => {
     const byEli = club.lock(eli, []);
     const madeUp = Uint8Array.of(
       ...club.secretUnder(byEli).subarray(0, 16),
@@ -210,7 +213,7 @@ describe('a link that is opened on a copy', () => {
     });
   });
 
-  test('[LOCK16] never leads back', () => {
+  test('[LOCK16] never switches back to an older key', () => {
     const keyring = opened(club.secretUnder(first), club.keyringUnder(first, second));
     const next = successionOf(holder(bo, keyring), [first, second]);
     expect([outcome(next), next.isInvitationOld]).toEqual([{}, true]);

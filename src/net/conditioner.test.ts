@@ -19,7 +19,7 @@ const frameOf = (tag: number, bytes = 4): Uint8Array => {
 const tagOf = (frame: Uint8Array): number => new DataView(frame.buffer).getUint32(0);
 const tags = (deliveries: readonly Delivery[]): number[] => deliveries.map(one => tagOf(one.frame));
 
-describe('a link without a condition', () => {
+describe('a link without simulated faults', () => {
   test('[NET10] passes every frame at once and holds nothing', () => {
     const conditioner = new Conditioner(1);
     conditioner.set('other', 'both', { cut: true });
@@ -30,7 +30,7 @@ describe('a link without a condition', () => {
     expect(conditioner.settings('a', 'out')).toBe(clearCondition);
   });
 
-  test('[NET10] a condition that is cleared leaves the fast path behind it', () => {
+  test('[NET10] clearing the simulated faults restores the fast path', () => {
     const conditioner = new Conditioner(1);
     conditioner.set('a', 'both', { delayMs: 10 });
     conditioner.clear('a');

@@ -51,7 +51,7 @@ describe('who dials whom', () => {
     expect(dialer.due(1000 + redialBackoff.maxMs)).toEqual([{ type: 'dial', peer: low }]);
   });
 
-  test('[NET44] a peer that left is forgotten unless its link is open; a switch turned on hurries', () => {
+  test('[NET44] a peer that left is forgotten unless its link is open; going back online redials sooner', () => {
     const dialer = dialerOf(high);
     dialer.present(low, 0);
     dialer.absent(low);

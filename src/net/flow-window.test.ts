@@ -84,14 +84,14 @@ class Transfer {
   }
 }
 
-test('[NET94] before anything was receipted the first window is under way', () => {
+test('[NET94] before any acknowledgement, only the initial window is in flight', () => {
   const window = new FlowWindow();
   while (window.hasRoom(0, 0)) window.put(frame, 0);
   expect(window.receipted(firstWindowBytes, 1)).toBe('taken');
   expect(window.receipted(firstWindowBytes + 1, 1)).toBe('beyond');
 });
 
-test('[NET112] an end that sends no receipts is held to the first window of what its channel shows', () => {
+test('[NET112] a peer that sends no acknowledgements is limited to the initial window of the channel’s buffered bytes', () => {
   const window = new FlowWindow();
   while (window.hasRoom(0, 0)) window.put(frame, 0);
   expect(window.hasRoom(0, overdueMs - 1)).toBe(false);
@@ -149,7 +149,7 @@ test('[NET94] lost receipts slow nothing down but for a while', () => {
   expect(transfer.cameBytes).toBeGreaterThan(0.8 * 20 * 8 * mbit);
 });
 
-test('[NET112] when no receipt comes although the channel is empty, what is under way is written off', () => {
+test('[NET112] when no acknowledgement comes although the channel is empty, the bytes in flight are written off', () => {
   const window = new FlowWindow();
   window.put(frame, 0);
   expect(window.receipted(frame, 5)).toBe('taken');
@@ -159,7 +159,7 @@ test('[NET112] when no receipt comes although the channel is empty, what is unde
   expect(window.hasRoom(0, 10 + overdueMs)).toBe(true);
 });
 
-test('[NET112] a receipt for more than was ever put is a lie; one that comes late says nothing', () => {
+test('[NET112] an acknowledgement of more than was sent is invalid; a late one is ignored', () => {
   const window = new FlowWindow();
   window.put(1000, 0);
   expect(window.receipted(1001, 1)).toBe('beyond');

@@ -19,7 +19,7 @@ const arrive = (links: FramedLinks, nowMs: number): void => {
   for (const frame of encodeFrames(message, nowMs)) links.arrived('peer', 'control', frame, nowMs);
 };
 
-test('[NET140] traffic counts the frames that passed the conditioner, in either direction, and none that a cut swallowed', () => {
+test('[NET140] traffic counts the frames that passed fault injection, in either direction, and none that a cut link dropped', () => {
   const links = end();
   links.send('peer', 'data', message, 0);
   arrive(links, 1);

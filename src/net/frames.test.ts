@@ -120,7 +120,7 @@ describe('reassembly', () => {
     expect(reassembler.openMessages).toBe(0);
   });
 
-  test('[NET7] with all places taken the one that waited longest makes room', () => {
+  test('[NET7] with all reassembly buffers in use, the message that waited longest is evicted', () => {
     const reassembler = new Reassembler();
     const lists = Array.from({ length: openReassembliesMax + 1 }, (_, id) =>
       encodeFrames(messageOf(2 * frameBytesMax), id),

@@ -162,7 +162,7 @@ class End {
 }
 
 test(
-  '[NET107] a hundred thousand changed handshakes: nothing throws, one hello is held at most, and only honest words lead up',
+  '[NET107] a hundred thousand mutated handshakes: nothing throws, at most one hello is held, and only honest messages bring a link up',
   { tags: 'slow' },
   () => {
     const random = new SeededRandom(107);

@@ -142,7 +142,7 @@ describe('introductions', () => {
     expect(mesh.at(ana).received(cy, ask, 0)).toEqual([]);
   });
 
-  test('[NET123] what one peer can make us carry is bounded, and so is whom it can make us know', () => {
+  test('[NET123] both the signals that one peer can make us relay and the peers that it can introduce are bounded', () => {
     const mesh = new Mesh(ana, bo, cy);
     mesh.link(ana, bo);
     mesh.link(ana, cy);

@@ -76,7 +76,7 @@ test('[NET95] 5 MiB over 1 Mbit/s delay no heartbeat by more than the frame that
   expect([...refusals.entries()]).toEqual([]);
 });
 
-test('[NET95] in the data lane the same heartbeats would come far too late: the second lane is what keeps them', () => {
+test('[NET95] on the data channel the same heartbeats would come far too late, which is why they have their own channel', () => {
   const { sender, arrived, send, until } = slowPair();
   for (let sent = 0; sent < pasteBytes; sent += batchBytes) send('data', batchBytes);
   send('data', 48);

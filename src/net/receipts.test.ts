@@ -57,7 +57,7 @@ test(
   },
 );
 
-test('[NET113] told at most every so often while little comes, at once after much, and in the end', () => {
+test('[NET113] acknowledgements are rate-limited under light traffic, immediate after much data, and always sent eventually', () => {
   const receipts = new Receipts();
   expect(receipts.due(0, true)).toBeUndefined();
   receipts.came(10);
@@ -73,7 +73,7 @@ test('[NET113] told at most every so often while little comes, at once after muc
   expect(receipts.due(receiptEveryMs, true)).toBeUndefined();
 });
 
-test('on a relayed link, keys share the receipt of the next tick, and a transfer does not wait for it', () => {
+test('on a relayed link, keystrokes share the acknowledgement of the next tick, and a bulk transfer does not wait for it', () => {
   const receipts = new Receipts(relayedReceiptBytesMin);
   receipts.came(300);
   expect(receipts.due(100)).toBeUndefined();

@@ -16,7 +16,7 @@ test('[NET110] of two sessions of one replica the one that proved itself last wi
   ]);
 });
 
-test('[NET110] the same session on a new link replaces nobody; one whose link has ended is followed in peace', () => {
+test('[NET110] the same session on a new link replaces nobody, nor does one that follows a link that has ended', () => {
   const sessions = new Sessions();
   sessions.proven('first', ana);
   expect(sessions.proven('first', ana)).toBeUndefined();

@@ -66,7 +66,7 @@ test('[NET52] a description does not go without a dial, nor a request to be dial
 });
 
 test(
-  '[NET53] a hundred thousand changed texts inside the seal: nothing throws, and what is taken is a signal',
+  '[NET53] a hundred thousand mutated signal plaintexts: nothing throws, and whatever is accepted is a valid signal',
   { tags: 'slow' },
   () => {
     const random = new SeededRandom(52);

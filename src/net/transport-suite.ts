@@ -105,7 +105,7 @@ export function transportSuite(name: string, open: () => Promise<TransportPair>)
       return { left, right, until, met };
     }
 
-    test('[NET60] ends that are on meet; each hears of the link once, before anything that comes on it', async () => {
+    test('[NET60] online transports connect; each reports the link once, before any message on it', async () => {
       const { left, right, until } = await linked();
       left.say(1);
       await until(() => right.messages('data').length === 1);

@@ -151,7 +151,7 @@ function carry(left: End, right: End, through = (bytes: Uint8Array, _from: 'left
 const frame = singleFrame(Uint8Array.of(1, 2, 3)) ?? new Uint8Array();
 
 describe('two members', () => {
-  test('[NET100] both are up, each knows the other by device and replica, and three words went each way', () => {
+  test('[NET100] both come up, each knows the other’s device and replica, and three messages went each way', () => {
     const [ana, bo] = [device('ana', { tabIndex: 3 }), device('bo', { incarnation: 7 })];
     const { left, right } = ends(ana, bo);
     carry(left, right);
@@ -226,7 +226,7 @@ describe('two members', () => {
 });
 
 describe('who is refused', () => {
-  test('[NET102] the lying server: it ends both legs with certificates of its own and passes on every word', () => {
+  test('[NET102] a man-in-the-middle server that terminates both connections with its own certificates and forwards every message', () => {
     const { left, right } = ends(device('ana'), device('bo'), {
       ana: { fingerprints: { local: certificate.ana, remote: mallorys.toAna } },
       bo: { fingerprints: { local: certificate.bo, remote: mallorys.toBo } },
@@ -303,7 +303,7 @@ describe('who is refused', () => {
     expect(again.left.outcome).toBe('wrong-mac');
   });
 
-  test('[NET104] a downgraded version: an offer that lost its best on the way', () => {
+  test('[NET104] a downgrade attack: an offer whose highest version was removed in transit', () => {
     const offers = { ana: { versions: [1, 2] }, bo: { versions: [1, 2] } };
     const { left, right } = ends(device('ana'), device('bo'), offers);
     const without2 = (bytes: Uint8Array): Uint8Array => {

@@ -152,7 +152,7 @@ test('[NET162] an end with the key for signals, but without the secret, gets no 
 });
 
 test(
-  '[NET163] at the ceiling of a room a link is slowed and says so, and nothing is lost',
+  '[NET163] at a room’s bandwidth limit a relayed link is throttled and reports it, and nothing is lost',
   { tags: 'rest' },
   async () => {
     const limits = { frameBytesPerRoomBurst: 1_000_000, frameBytesPerRoomPerSecond: 50_000 };

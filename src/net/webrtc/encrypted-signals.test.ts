@@ -15,7 +15,7 @@ async function pair(): Promise<[EncryptedSignals, EncryptedSignals]> {
   return [await EncryptedSignals.create(key, topic), await EncryptedSignals.create(key, topic)];
 }
 
-test('[NET50] a sealed signal opens for its receiver, and a replayed signal does not', async () => {
+test('[NET50] an encrypted signal decrypts for its receiver, and a replayed signal does not', async () => {
   const [from, to] = await pair();
   const first = await from.encrypt(ana, bo, signal);
   const second = await from.encrypt(ana, bo, signal);
@@ -46,7 +46,7 @@ test('[NET51] another sender, receiver, topic, secret or a changed byte breaks t
   expect(await to.open(ana, bo, body)).toEqual({ ok: true, signal });
 });
 
-test('[NET52] what a member sealed and is no signal is refused, and counts as heard', async () => {
+test('[NET52] a member’s encrypted payload that is not a signal is refused, and counts as received', async () => {
   const [from, to] = await pair();
   const wrong = { dial: 'no dial', data: signal.data } as Signal;
   const body = await from.encrypt(ana, bo, wrong);
@@ -87,13 +87,17 @@ test(
   },
 );
 
-test('[NET53] senders whose sequence is kept are bounded, and the latest are', { tags: 'rest' }, async () => {
-  const [from, to] = await pair();
-  const id = (n: number): string => n.toString(16).padStart(32, '0');
-  const bodies: string[] = [];
-  for (let n = 0; n < encryptingPeersMax + 10; n++) bodies.push(await from.encrypt(id(n), bo, signal));
-  for (const [n, body] of bodies.entries()) expect((await to.open(id(n), bo, body)).ok).toBe(true);
-  expect(to.senders).toBe(encryptingPeersMax);
-  const last = bodies.length - 1;
-  expect(await to.open(id(last), bo, bodies[last] ?? '')).toEqual(refused('replayed'));
-});
+test(
+  '[NET53] sequence numbers are kept for a bounded number of senders, the most recent ones',
+  { tags: 'rest' },
+  async () => {
+    const [from, to] = await pair();
+    const id = (n: number): string => n.toString(16).padStart(32, '0');
+    const bodies: string[] = [];
+    for (let n = 0; n < encryptingPeersMax + 10; n++) bodies.push(await from.encrypt(id(n), bo, signal));
+    for (const [n, body] of bodies.entries()) expect((await to.open(id(n), bo, body)).ok).toBe(true);
+    expect(to.senders).toBe(encryptingPeersMax);
+    const last = bodies.length - 1;
+    expect(await to.open(id(last), bo, bodies[last] ?? '')).toEqual(refused('replayed'));
+  },
+);

@@ -115,7 +115,7 @@ test(
   },
 );
 
-test('[NET132] texts are used once, by whom they are for, in their turn', async () => {
+test('[NET132] a copy-pasted offer or answer is used once, by its recipient, and in order', async () => {
   const server = new InPageServer();
   vi.stubGlobal('WebSocket', server.socket);
   server.goDown();

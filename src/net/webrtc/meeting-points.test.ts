@@ -111,7 +111,7 @@ test('[NET93] STUN and TURN servers are those that all of them named, bounded', 
 const [third, fourth] = ['ws://third/signal', 'ws://fourth/signal'];
 const open = (): string[] => [...ServerEnd.at].flatMap(([url, end]) => (end.isClosed ? [] : [url])).sort();
 
-test('[NET98] a guest who gets the list stays on its first two, on the same sockets, and leaves the others', () => {
+test('[NET98] a newcomer who gets the server list stays on its first two servers, on the same sockets, and leaves the others', () => {
   points.setServers([near, far, third, fourth], Infinity);
   for (const url of open()) at(url).say({ type: 'welcome', peers: [peer] });
   const kept = [at(far), at(third)];

@@ -38,7 +38,7 @@ async function linkedPair({ borrowsLate = false } = {}) {
   return { left, right, link: links[0] ?? '', heard, until };
 }
 
-test('[NET72] what leaves on the outbox lane arrives as data, and is recalled by every switch', async () => {
+test('[NET72] what is sent on the outbox channel arrives as data, and every network switch cancels what is still queued', async () => {
   const { left, right, link, heard, until } = await linkedPair();
   const frame = singleFrame(Uint8Array.of(1, 2, 3));
   assert(frame !== undefined, 'three bytes fit in a frame');
@@ -56,7 +56,7 @@ test('[NET72] what leaves on the outbox lane arrives as data, and is recalled by
   right.transport.close();
 });
 
-test('[NET72] the outbox lane of a link that is up can be lent as well, and that of one that has gone is none', async () => {
+test('[NET72] the outbox channel of a link that is already up can be lent out, and that of a closed link cannot', async () => {
   const { left, right, link, heard, until } = await linkedPair({ borrowsLate: true });
   const frame = singleFrame(Uint8Array.of(4, 5));
   assert(frame !== undefined, 'two bytes fit in a frame');
@@ -125,7 +125,7 @@ test(
   },
 );
 
-test('[NET101] a link is open for frames, the outbox lane among them, once the other end is proven and not before', async () => {
+test('[NET101] a link carries frames, also on its outbox channel, only once the other end is authenticated', async () => {
   const space = newSpace();
   const thief = await newIdentity(space, { authentication: new Uint8Array(32) });
   const [ana, eve] = [await openEnd(index, space, 1), await openEnd(index, space, 2, thief)];

@@ -75,7 +75,7 @@ test('[NET90] a server that shuts down is called again exactly when it asked for
   expect(ServerEnd.all.length).toBeGreaterThan(2);
 });
 
-test('[NET90] the network switch does not wait for a server that asked for patience', () => {
+test('[NET90] going back online does not wait out a server’s retry delay', () => {
   const end = welcomed();
   end.say({ type: 'refused', reason: 'shutting-down', retryAfterMs: 60_000 });
   end.onclose?.();
@@ -84,7 +84,7 @@ test('[NET90] the network switch does not wait for a server that asked for patie
   expect(ServerEnd.all).toHaveLength(2);
 });
 
-test('[NET90] patience asked for by a refusal that did not end the socket is no longer asked for later', () => {
+test('[NET90] a retry delay from a refusal that did not close the socket does not apply later', () => {
   const end = welcomed();
   end.say({ type: 'refused', reason: 'too-fast', retryAfterMs: 60_000 });
   end.say({ type: 'pong' });

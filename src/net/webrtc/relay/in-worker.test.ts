@@ -47,7 +47,7 @@ async function relayed(at: MeetingPlace) {
 }
 
 test(
-  '[NET164] a direct link takes over without a goodbye, and the outbox lane follows it',
+  '[NET164] a direct link replaces a relayed one without a goodbye, and the outbox channel moves with it',
   { tags: 'rest' },
   async () => {
     let isClosed = true;

@@ -71,14 +71,14 @@ test('[MEM2] a regular link is not condemned for its first late timer: the devia
   expect(phi.phi(122_400)).toBeGreaterThan(8);
 });
 
-test('[MEM2] an outage is no sample, and does not excuse the next one', () => {
+test('[MEM2] an outage is not sampled as a heartbeat interval, and does not delay detecting the next one', () => {
   const phi = new PhiAccrual(config, 0);
   for (let at = 0; at <= 50_000; at += 1000) phi.heartbeat(at);
   phi.heartbeat(80_000);
   expect(phi.phi(82_500)).toBeGreaterThan(8);
 });
 
-test('[MEM2] nor does a long interval that was broken by a word which is no heartbeat', () => {
+test('[MEM2] a long interval interrupted by a non-heartbeat message is not sampled', () => {
   const phi = new PhiAccrual(config, 0);
   for (let at = 0; at <= 50_000; at += 1000) phi.heartbeat(at);
   phi.alive(52_500);
@@ -96,7 +96,7 @@ test('[MEM2] on a young link that was off for a moment, the next silence is doub
   }
 });
 
-test('[MEM2] on a link whose first seconds were a rush, the next silence is doubted within five as well', () => {
+test('[MEM2] on a link that began with a burst of heartbeats, the next silence is suspected within five seconds', () => {
   const phi = new PhiAccrual(config, 0);
   let nowMs = 0;
   for (const intervalMs of [1000, 2500, 2500, 1000, 900]) {

@@ -44,18 +44,22 @@ const all = (crowd: Crowd, node: CrowdNode, state: string | undefined) =>
   states(crowd, node).every(each => each === state);
 const at = <T>(list: readonly T[], n: number): T => list[n] as T;
 
-test('[MEM30] up to eight are linked with everyone, more with five to eight', { tags: 'rest' }, () => {
-  for (const count of [2, 8, 20]) {
-    const { crowd, nodes } = settled(count);
-    for (const { membership } of nodes) {
-      expect(membership?.presentCount).toBe(count);
-      const degree = membership?.active.size ?? 0;
-      if (count <= 8) expect(degree).toBe(count - 1);
-      else expect(degree >= 5 && degree <= 8).toBe(true);
+test(
+  '[MEM30] up to eight members form a full mesh; in larger groups each has five to eight links',
+  { tags: 'rest' },
+  () => {
+    for (const count of [2, 8, 20]) {
+      const { crowd, nodes } = settled(count);
+      for (const { membership } of nodes) {
+        expect(membership?.presentCount).toBe(count);
+        const degree = membership?.active.size ?? 0;
+        if (count <= 8) expect(degree).toBe(count - 1);
+        else expect(degree >= 5 && degree <= 8).toBe(true);
+      }
+      expect(crowd.up.length).toBe(count);
     }
-    expect(crowd.up.length).toBe(count);
-  }
-});
+  },
+);
 
 test(
   '[MEM22] a crash is suspected within 3 s and known to all others within 6 s, at 8 and at 20 members',
@@ -194,7 +198,7 @@ test('[MEM13] a member that slept accuses nobody for what it did not hear meanwh
   expect(all(crowd, at(nodes, 0), 'alive')).toBe(true);
 });
 
-test('[MEM14] slander is not believed by those who hear the slandered, who answers it', () => {
+test('[MEM14] a false suspicion is not believed by members that hear the suspect, who refutes it', () => {
   const { crowd, nodes } = settled(5);
   const [slanderer, victim] = [at(nodes, 0), at(nodes, 1)];
   const { replicaId } = victim;
@@ -232,7 +236,7 @@ test('[MEM14] an accusation under an incarnation that could not be answered chan
   expect(victim.membership?.incarnation).toBe(before);
 });
 
-test('[MEM41] a record whose signature does not hold makes nobody', () => {
+test('[MEM41] a membership record with an invalid signature adds no member', () => {
   const { crowd, nodes } = settled(3);
   const [liar, target] = [at(nodes, 0), at(nodes, 1)];
   const stranger = crowd.add();

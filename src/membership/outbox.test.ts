@@ -12,7 +12,7 @@ const suspect = (n: number): Rumour => ({
   accuser: replica(0),
 });
 
-test('[MEM25] an accusation goes at once; those that come in the same breath share the next message', () => {
+test('[MEM25] a suspicion is sent at once; those that follow immediately share the next message', () => {
   const outbox = new Outbox();
   const peer = replica(1000);
   outbox.open(peer);

@@ -38,13 +38,13 @@ function lone(self = 0, seed = 'overlay') {
   return { overlay, dials, said, until };
 }
 
-test('[MEM32] where dials come to nothing, fewer are made and later: everyone may be dialling at once', () => {
+test('[MEM32] when dials keep failing, fewer are made and later, since everyone may be dialling at once', () => {
   const { dials, until } = lone();
   until(100_000);
   expect(dials.map(({ atMs }) => atMs / 1000)).toEqual([0, 0, 0, 8, 8, 24, 56, 88]);
 });
 
-test('[MEM32] one that comes up is enough to dial as before, and so is one who is met', () => {
+test('[MEM32] one successful link or one newly discovered peer resets the dial backoff', () => {
   for (const way of ['up', 'met']) {
     const { overlay, dials, until } = lone();
     until(70_000);
@@ -71,7 +71,7 @@ test('[MEM33] a newcomer in a crowd asks on each link that comes up, since the o
   }
 });
 
-test('[MEM34] a crowd does not dial a newcomer all at once, and none of it forgets to', () => {
+test('[MEM34] members of a large group do not all dial a newcomer at once, and none forgets to', () => {
   const newcomer = idOf(999);
   const firstDials = Array.from({ length: 20 }, (_, self) => {
     const { overlay, dials, until } = lone(self, `member ${String(self)}`);

@@ -21,7 +21,7 @@ test('[STORE8] golden bytes of version 1', () => {
   expect(openRecord('batch', new Uint8Array(56).fill(1), record)).toMatchObject({ ok: true });
 });
 
-test('[STORE8] a record is one of its kind and its key alone, and each refusal says why', () => {
+test('[STORE8] a record decodes only under its own kind and key, and each refusal says why', () => {
   const key = rowKeyBytes({ replicaId, sequence: 1 });
   const record = checksumRecord('outbox', key, Uint8Array.of(5));
   const other = rowKeyBytes({ replicaId, sequence: 2 });

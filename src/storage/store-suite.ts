@@ -141,7 +141,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
     const positions = (batches: readonly StoredBatch[]) =>
       batches.map(({ replicaId, sequence, batchId }) => [replicaId, sequence, batchId[0]]);
 
-    test('[STORE15] one resumes from the last snapshot, and what batches lie beyond it', async () => {
+    test('[STORE15] resuming loads the last snapshot and the batches after it', async () => {
       const { first, second } = await openBoth();
       const batches = [0, 1, 2, 3].map(sequence => batchOf(alice, sequence));
       const carol = 'c'.repeat(32) as ReplicaId;
@@ -172,7 +172,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       expect([whole.batches.length, whole.snapshot]).toEqual([7, undefined]);
     });
 
-    test('[STORE15] of the outbox one resumes with the first row of each log at least', async () => {
+    test('[STORE15] resuming loads at least the first outbox row of each log', async () => {
       const { first } = await openBoth();
       const rows = [alice, bob].flatMap(replicaId => [3, 4, 300].map(sequence => ({ replicaId, sequence })));
       await first.commit({ outbox: rows, durability: 'strict' });
@@ -181,7 +181,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       for (const replicaId of [alice, bob]) expect(outbox).toContainEqual({ replicaId, sequence: 3 });
     });
 
-    test('[STORE16] without a snapshot, or with one that is damaged, one resumes from everything', async () => {
+    test('[STORE16] without a snapshot, or with a damaged one, resuming loads everything', async () => {
       const { first, values } = await openBoth();
       const batches = [0, 1, 2].map(sequence => batchOf(alice, sequence));
       await first.commit({ batches, snapshot: snapshotOf(1, [alice, 3]), durability: 'strict' });

@@ -87,7 +87,7 @@ test.each(['Ed25519', 'X25519'])(
   },
 );
 
-test('nor does a device begin whose signing key could not be read again', async () => {
+test('a device is not created if its signing key could not be read back', async () => {
   clonesNo('Ed25519');
   await expect(keysOfNextVisit()).rejects.toMatchObject({ name: 'MissingInBrowser' });
 });

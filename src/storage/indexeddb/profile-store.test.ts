@@ -23,7 +23,7 @@ afterEach(async () => {
   await reopened();
 });
 
-test('spaces outlive the database, and what was shown of them last; who may found a group does not', async () => {
+test('spaces and their last viewed position survive reopening the database; the right to found a Raft group does not', async () => {
   store = await ProfileStore.open();
   await store.storeSpace({ ...space, founds: true });
   const place = { lastDocument: 'cd'.repeat(16) as never, name: 'Ours', documents: 1 };
@@ -32,7 +32,7 @@ test('spaces outlive the database, and what was shown of them last; who may foun
   expect(await (await reopened()).spaces()).toEqual([{ ...space, place }]);
 });
 
-test('[SYNC132] a later place yields to an edit, and the newest is stored afterwards', async () => {
+test('[SYNC132] saving the viewed position is postponed for an edit, and the newest position is stored afterwards', async () => {
   const profiles = await ProfileStore.open();
   store = profiles;
   await profiles.storeSpace(space);
@@ -51,7 +51,7 @@ test('[SYNC132] a later place yields to an edit, and the newest is stored afterw
   expect((await (await reopened()).space(spaceId))?.place?.name).toBe('Plan');
 });
 
-test('of the copy aside, what cannot be read is no space', async () => {
+test('unreadable entries in the localStorage copy of the list of spaces are ignored', async () => {
   store = await ProfileStore.open();
   await store.storeSpace(space);
   localStorage.setItem('peerloom/space/torn', '{"secret":"0');

@@ -6,7 +6,7 @@ const space = (n: number) => crypto.randomUUID().replaceAll('-', '').replace(/^.
 const device = (n: number) => String(n).padStart(32, '0') as DeviceId;
 const met = (n: number, metMs: number, name = 'Ana') => ({ deviceId: device(n), name, colour: 2, metMs });
 
-test('of each device and space the latest meeting is kept, no matter who writes it and in which order', async () => {
+test('for each device and space the latest time seen is kept, no matter who writes it and in which order', async () => {
   const [here, elsewhere] = [space(1), space(2)];
   const [one, other, third] = await Promise.all([here, here, elsewhere].map(id => SeenStore.open(id)));
   if (one === undefined || other === undefined || third === undefined) throw new Error('no store');

@@ -85,7 +85,7 @@ test('a signature holds for its key and its message alone', () => {
   }
 });
 
-describe('the mirror', () => {
+describe('the checker’s copy of a text', () => {
   const changes = fc.array(
     fc.record({ at: fc.nat(), remove: fc.nat(9), insert: fc.string({ unit: 'binary', maxLength: 9 }) }),
   );
@@ -104,7 +104,7 @@ describe('the mirror', () => {
     return [mirror, text];
   }
 
-  test('is the text, and its number depends on the text and not on how it came about', () => {
+  test('equals the text, and its hash depends on the text and not on its edit history', () => {
     fc.assert(
       fc.property(fc.string(), changes, (start, steps) => {
         const [mirror, text] = applied(start, steps);
@@ -114,7 +114,7 @@ describe('the mirror', () => {
     );
   });
 
-  test('has another number for another order', () => {
+  test('has another hash for another order of characters', () => {
     expect(new Mirror('ab').hash).not.toBe(new Mirror('ba').hash);
     expect(new Mirror('abcab').hash).not.toBe(new Mirror('ababc').hash);
     expect(new Mirror('').hash).not.toBe(new Mirror('\0').hash);

@@ -69,7 +69,7 @@ test('[LOCK1] an access list left out a device that was to stay, since its log c
 });
 
 test(
-  '[LOCK5] a first access list by an old copy of the founder’s profile let Eli in again',
+  '[LOCK5] a first access list by an old copy of the founder’s profile let a removed member in again',
   { tags: 'rest' },
   async () => {
     const deeds = [
@@ -85,7 +85,7 @@ test(
 );
 
 test(
-  '[LOCK1] a device whose question was lost never asked again, and stayed in the room with Eli',
+  '[LOCK1] a device whose request for access lists was lost never asked again, and stayed in the room with a removed member',
   { tags: 'rest' },
   async () => {
     const faults = [
@@ -99,7 +99,7 @@ test(
 );
 
 test(
-  '[LOCK2] what Cy wrote offline stayed aside, since the certificate of its log had rotted',
+  '[LOCK2] a member’s offline edits stayed excluded, since the certificate of its log was corrupted',
   { tags: 'rest' },
   async () => {
     const deeds = [
@@ -117,7 +117,7 @@ test(
 );
 
 test(
-  '[LOCK19] a tab that slept through its device’s key rotation woke beside Eli, and gave him what it wrote',
+  '[LOCK19] a tab that slept through its device’s key rotation woke beside a removed member, and sent him its edits',
   { tags: 'rest' },
   async () => {
     const sleeper = eli + 1;
@@ -137,7 +137,7 @@ test(
 );
 
 test(
-  '[LOCK20] [LOCK21] the founder came back after an offer, and nobody was told that a slot had two owners',
+  '[LOCK20] [LOCK21] the founder came back after another member’s access list, and nobody was told that a booking slot had two owners',
   { tags: 'rest' },
   async () => {
     const deeds = [
@@ -152,7 +152,7 @@ test(
 );
 
 test(
-  '[LOCK6] of two access lists at once one lists Eli, and his second browser comes in by his link under it',
+  '[LOCK6] one of two concurrent access lists keeps a removed member, and his second browser joins by his link under it',
   { tags: 'rest' },
   async () => {
     const [copy, browser] = [eli + 1, eli + 2];

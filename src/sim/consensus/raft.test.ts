@@ -66,7 +66,7 @@ test(
   },
 );
 
-test('the least plan that breaks keeps the fault that breaks it, and no other', () => {
+test('shrinking a failing plan keeps only the fault that makes it fail', () => {
   const plan = pickGroupPlan('3', 5);
   const wanted = plan.faults[7];
   const breaks = (candidate: GroupPlan) => wanted !== undefined && candidate.faults.includes(wanted);

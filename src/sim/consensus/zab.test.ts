@@ -14,7 +14,7 @@ test('five groups that Zab orders agree, whatever happens to them', { tags: 'slo
 });
 
 test(
-  'who is run from a copy of another disk promises nothing in the name of its member',
+  'a process run from a copy of another member’s disk promises nothing in that member’s name',
   { tags: 'rest' },
   () => {
     const zab = simulatedEngines.find(({ name }) => name === 'zab');

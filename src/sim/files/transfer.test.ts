@@ -154,7 +154,7 @@ describe('copies', () => {
     ]);
   });
 
-  test('a witness whose copy has rotted says no, and repairs it', () => {
+  test('a device asked to vouch for its corrupted copy declines, and repairs it', () => {
     const { files, device, node, pass, holders } = worldOf(3, {});
     const id = files.add(device(0), 300);
     pass(5000);

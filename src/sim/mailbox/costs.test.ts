@@ -6,7 +6,7 @@ test('[MAIL24] an idle tab does not pay for past writers', { tags: 'slow' }, asy
   expect((await idleHour(20)).bytes).toBeLessThan(30_000);
 });
 
-test('[MAIL7] a writer of ten notes leaves one part', async () => {
+test('[MAIL7] a writer of ten notes leaves one upload in the mailbox', async () => {
   expect(await pastWriters(3)).toEqual({ stored: 3, parts: 4 });
 });
 
@@ -25,7 +25,7 @@ test('[MAIL26] linked members do not download each other’s edits', { tags: 're
 });
 
 test(
-  '[MAIL25] a new part is announced, and without a socket it is polled for',
+  '[MAIL25] a new upload is announced, and without a socket it is polled for',
   { tags: 'rest' },
   async () => {
     expect(await waitingMs(true)).toBeLessThan(1000);

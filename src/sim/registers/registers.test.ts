@@ -4,7 +4,7 @@ import { pickGroupPlan } from '../consensus/plan.ts';
 import { runRegisters } from './run.ts';
 
 test.each(['leader', 'classic', 'fast'] as const)(
-  'registers in %s ballots are registers',
+  'CASPaxos registers with %s ballots are linearizable',
   { tags: 'rest' },
   mode => {
     for (let seed = 0; seed < 4; seed++) {

@@ -14,9 +14,13 @@ test('[SYNC70] among twelve with six typing, 95 of 100 keys are seen within 150 
   expect((pushes() - before.pushes) / (classroom.keyCount - before.keys)).toBeLessThan(1.2 * 11);
 });
 
-test('[SYNC71] thirty type while a tenth leave and return: within 400 ms', { tags: 'slow' }, () => {
-  const classroom = new Classroom({ present: 30, typing: 30 });
-  classroom.runWithChurn(10_000);
-  classroom.finish();
-  expect(classroom.delayMs(0.95)).toBeLessThan(400);
-});
+test(
+  '[SYNC71] with thirty typing while a tenth leave and return, keystrokes are seen within 400 ms',
+  { tags: 'slow' },
+  () => {
+    const classroom = new Classroom({ present: 30, typing: 30 });
+    classroom.runWithChurn(10_000);
+    classroom.finish();
+    expect(classroom.delayMs(0.95)).toBeLessThan(400);
+  },
+);

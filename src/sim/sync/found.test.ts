@@ -25,7 +25,7 @@ function two(faults: readonly Fault[]): Plan {
 }
 
 test(
-  '[SYNC14] a record that rotted into another well-formed batch shut out the true one',
+  '[SYNC14] a record corrupted into another well-formed batch shut out the true one',
   { tags: 'rest' },
   () => {
     const rot = Array.from({ length: 12 }, (_, n) => ({
@@ -77,7 +77,7 @@ test(
 );
 
 test(
-  'what a page that was killed had begun to write came after what the next page had read, and took its place',
+  'a killed tab’s pending write landed after the next tab had read the disk, and overwrote that tab’s write',
   { tags: 'rest' },
   () => {
     const slow: Fault = { atMs: 5000, forMs: 4000, draw: 1, harm: { type: 'slow', device: 0, ms: 700 } };

@@ -19,7 +19,7 @@ function slowDisk() {
   return { scene, ana, type, written: () => ana.replica.clock.get(ana.replicaId)! };
 }
 
-test('[SYNC132] each key gets its batch while the one before is unanswered, but a burst shares one', () => {
+test('[SYNC132] each keystroke gets its own batch while the previous commit is pending, but a burst shares one', () => {
   const { scene, type, written } = slowDisk();
   const before = written();
   type('ab');
@@ -46,7 +46,7 @@ test('[SYNC132] if the first of several commits fails, none is stored or sent un
   expect([scene.textOf(0), scene.textOf(1)]).toEqual(['abc', 'abc']);
 });
 
-test('[SYNC132] no edit follows a record before its answer', () => {
+test('[SYNC132] no edit is committed behind a non-edit record until that record’s commit has completed', () => {
   const { scene, ana, type, written } = slowDisk();
   const before = written();
   ana.process.act(() => ana.replica.record({ type: 'record', kind: 200, bytes: Uint8Array.of(1) }));

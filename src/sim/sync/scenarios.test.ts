@@ -26,7 +26,7 @@ describe('faults happen', () => {
     expect(counts.restarts).toBeGreaterThan(5);
   });
 
-  test('a seed of the swarm is drawn the same way twice, and each seed in its own', () => {
+  test('a seed always picks the same random fault configuration, and different seeds pick different ones', () => {
     expect(planOf('sync', '3')).toEqual(planOf('sync', '3'));
     expect(planOf('sync', '3')).not.toEqual(planOf('sync', '4'));
   });
@@ -36,7 +36,7 @@ describe('faults happen', () => {
     expect(new Set(chosen)).toEqual(new Set([true, false]));
   });
 
-  test('over some seeds the swarm has every kind of fault', () => {
+  test('over several seeds, the random fault configurations include every kind of fault', () => {
     const kinds = new Set<string>();
     for (let seed = 0; seed < 120; seed++)
       for (const { harm } of planOf('sync', String(seed), 3).faults) kinds.add(harm.type);

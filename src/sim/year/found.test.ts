@@ -19,7 +19,7 @@ test.each([
   ['compacted packs', 10_001, compacted],
   ['erasing compacted packs', 15_001, { ...compacted, erases: true }],
   ['a guest needs a batch that builds on a pack of a removed device', 15_019, { ...compacted, erases: true }],
-])('a year keeps its promises: %s', { tags: 'rest' }, async (_, seed, chosen) => {
+])('a simulated year of use keeps its invariants: %s', { tags: 'rest' }, async (_, seed, chosen) => {
   const settings = { ...plain, ...chosen };
   const { violation, counts } = await runYear(planYear(String(seed), settings));
   expect(violation).toBeUndefined();
@@ -62,19 +62,19 @@ test('a hundred seeds have every combination of packing, compacting and erasing'
   expect(new Set(combinations).size).toBe(8);
 });
 
-test('[GUEST19] lessons with wrong clocks and background visits keep their promises', async () => {
+test('[GUEST19] simulated lessons with wrong clocks and background visits keep their invariants', async () => {
   const { violation, counts } = await runLessons(planLessons('7'));
   expect(violation).toBeUndefined();
   expect(Object.keys(counts)).toEqual(expect.arrayContaining(['wrongClocks', 'backgroundChecks']));
 });
 
-test('[BOOK6] [GUEST20] [GUEST21] closing, replies and acting for others keep their promises', async () => {
+test('[BOOK6] [GUEST20] [GUEST21] closing sign-ups, replies and booking for others keep their invariants', async () => {
   const { violation, counts } = await runSignUps(planSignUps('4'));
   expect(violation).toBeUndefined();
   expect(Object.keys(counts).sort()).toEqual(['bookingsForOthers', 'closedChecks']);
 });
 
-test('[GUEST20] [GUEST23] guests move up in their order, and see only shared replies', async () => {
+test('[GUEST20] [GUEST23] guests move up the waiting list in order, and see only shared replies', async () => {
   const { violation, counts } = await runPotluck(planPotluck('3'));
   expect(violation).toBeUndefined();
   expect(Object.keys(counts)).toEqual(expect.arrayContaining(['guestsMovedUp', 'sharedReplyChecks']));

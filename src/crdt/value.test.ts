@@ -45,7 +45,7 @@ test('a key called __proto__ is a key like any other', () => {
   expect((value as { admin?: boolean }).admin).toBeUndefined();
 });
 
-test('whatever the bytes, a value or a reason, and one encoding a value', () => {
+test('any bytes decode to a value or an error, and each value has one encoding', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 64 }), bytes => {
       const read = decode(bytes, reader => readValue(reader));

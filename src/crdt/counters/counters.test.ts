@@ -51,7 +51,7 @@ describe('counting', () => {
     expect(counter.apply([down(1, 2)])).toEqual({ ok: true, changes: [{ value: most - 1 }] });
   });
 
-  test('[CNT4] what one replica counts stays in the safe range; what others did leaves it its room', () => {
+  test('[CNT4] one replica’s count stays in the safe integer range, whatever other replicas have counted', () => {
     const counter = new GCounter(contextOf(alice));
     counter.apply([{ type: 'increment', id: { replicaId: bob, counter: 0 }, amount: most }]);
     expect(counter.room).toBe(most);
@@ -114,7 +114,7 @@ describe('bytes', () => {
     expect(decoded).toEqual({ ok: false, reason: 'unknown operation' });
   });
 
-  test('[CNT8] what is not in its one form is refused', () => {
+  test('[CNT8] a non-canonical encoding is refused', () => {
     const wrong: [string, number[]][] = [
       ['short', []],
       ['unknown version', [2]],

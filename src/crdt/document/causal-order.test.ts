@@ -47,7 +47,7 @@ function obviousOrder(all: readonly Dated[]): readonly DocumentBatch[] {
 }
 
 test(
-  '[DOC9] whatever times say, the order is that of the least whose causes have come',
+  '[DOC9] whatever the timestamps say, the next batch is always the least one whose dependencies have arrived',
   { tags: 'rest' },
   () => {
     let lied = 0;

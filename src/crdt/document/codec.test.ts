@@ -86,7 +86,7 @@ function newerBatches(): readonly DocumentBatch[] {
   ];
 }
 
-describe('what a newer version says', () => {
+describe('data from a newer version', () => {
   test('[DOC10] goes through an older one and back byte for byte, also in what it saves', () => {
     const sent = newerBatches().map(batch => encodeDocumentBatch(batch));
     const first = newerBatches().map(batch => batch.firstCounter);
@@ -228,7 +228,7 @@ describe('bytes', () => {
     expect(historyOf(b)).toEqual(historyOf(a));
   });
 
-  test('[DOC12] what is not in its one form is refused', () => {
+  test('[DOC12] a non-canonical encoding is refused', () => {
     const batch = (write: (writer: Writer) => void) => {
       const writer = new Writer().byte(1).varUint(0).varUint(1);
       write(writer);

@@ -48,7 +48,7 @@ describe('values are named', () => {
   });
 });
 
-describe('presence', () => {
+describe('whether a key is present', () => {
   test('[DOC3] an edit makes its value and all maps around it present; touch an empty map', () => {
     const a = documentOf('a');
     a.map('p').map('q').counter('n').add(1);
@@ -103,7 +103,7 @@ describe('presence', () => {
     expect(viewOf(b.root)).toEqual({ p: { map: {} } });
   });
 
-  test('[DOC5] a later writer begins with nothing', () => {
+  test('[DOC5] a write after a key’s removal starts from an empty value', () => {
     const a = documentOf('a');
     a.text('t').insert(0, 'old');
     a.counter('n').add(5);
@@ -124,7 +124,7 @@ describe('presence', () => {
     });
   });
 
-  test('[DOC5] what only grows is hidden and shows all of itself when it is edited again', () => {
+  test('[DOC5] a grow-only value is hidden by a removal, and shows all its contents when it is edited again', () => {
     const a = documentOf('a');
     a.root.gSet('g').add(1);
     a.root.gCounter('n').increment(4);
@@ -261,7 +261,7 @@ describe('batches', () => {
     expect(() => again.text('t').insert(0, 'x')).toThrow('alone');
   });
 
-  test('[DOC9] a batch names the last of others that it was made after, and no more than it must', () => {
+  test('[DOC9] a batch lists the latest batches of others that it depends on, and no more than it must', () => {
     const [a, b, c] = [documentOf('a'), documentOf('b'), documentOf('c')];
     const first = made(a.text('t').insert(0, 'abc'));
     expect(first.dependencies).toEqual([]);

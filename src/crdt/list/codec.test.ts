@@ -129,7 +129,7 @@ describe('list operations as bytes', () => {
 
 describe('a list as bytes', () => {
   test(
-    '[LIST10] ten thousand damaged states throw nothing; what is taken is in its one form',
+    '[LIST10] ten thousand damaged states throw nothing; what is accepted is canonically encoded',
     { tags: 'rest' },
     () => {
       const { list } = example();
@@ -163,7 +163,7 @@ describe('a list as bytes', () => {
     expect(decodeList(alive, contextOf('c'))).toEqual({ ok: false, reason: 'short' });
   });
 
-  test('[LIST10] what no list can be is refused', () => {
+  test('[LIST10] a state that no list can have is refused', () => {
     const head = [1, 1, 0xb0, ...Array<number>(15).fill(0)];
     const wrong: [string, number[]][] = [
       ['unknown version', [2]],

@@ -86,7 +86,7 @@ class Peer {
 
 describe('maps', () => {
   test(
-    '[DOC1] [DOC2] [DOC3] [DOC4] [DOC5] a key is there while an edit of it counts, as in the obvious map, on every replica',
+    '[DOC1] [DOC2] [DOC3] [DOC4] [DOC5] a key is present while an edit of it survives, as in the reference model, on every replica',
     { tags: 'slow' },
     () => {
       fc.assert(
@@ -217,15 +217,19 @@ describe('bytes of map operations', () => {
     expect(decodeMapOps(touch, author, counterMax)).toEqual({ ok: false, reason: 'counter out of range' });
   });
 
-  test('[DOC11] [DOC12] of damaged bytes what is taken is in its one form', { tags: 'rest' }, () => {
-    let taken = 0;
-    const bytes = encodeMapOps(ops, author, 7);
-    for (const input of damaged(bytes, 20_000, 'map')) {
-      const decoded = decodeMapOps(input, author, 7);
-      if (!decoded.ok) continue;
-      taken++;
-      expect(toHex(encodeMapOps(decoded.value, author, 7))).toBe(toHex(input));
-    }
-    expect(taken).toBeGreaterThan(200);
-  });
+  test(
+    '[DOC11] [DOC12] damaged bytes are accepted only if they are a canonical encoding',
+    { tags: 'rest' },
+    () => {
+      let taken = 0;
+      const bytes = encodeMapOps(ops, author, 7);
+      for (const input of damaged(bytes, 20_000, 'map')) {
+        const decoded = decodeMapOps(input, author, 7);
+        if (!decoded.ok) continue;
+        taken++;
+        expect(toHex(encodeMapOps(decoded.value, author, 7))).toBe(toHex(input));
+      }
+      expect(taken).toBeGreaterThan(200);
+    },
+  );
 });

@@ -69,7 +69,7 @@ describe('a register that can be emptied', () => {
     for (const each of [a!, c!]) expect(each.apply(both).ok && each.value).toBeUndefined();
   });
 
-  test('[REG15] the last stamp does not win for ever', () => {
+  test('[REG15] a write with the maximum timestamp does not win for ever', () => {
     const a = new ClearableRegister({ ...contextOf(replicaIdOf('a')), stamp: () => lastHybridTime });
     const b = new ClearableRegister({ ...contextOf(replicaIdOf('b')), stamp: () => lastHybridTime });
     b.apply(a.localSet('for ever'));

@@ -57,7 +57,7 @@ test('[REG13] the released bytes of version 1 stay what they are', () => {
   expect(toHex(encodeMVRegister(mv))).toBe(`0102${alice}66010305${bob}0a01060161`);
 });
 
-test('[REG13] what is not in its one form is refused', () => {
+test('[REG13] a non-canonical encoding is refused', () => {
   const reasonOf = (decoded: { readonly ok: boolean }) => (decoded as { readonly reason?: string }).reason;
   const lwwOpsOf = (hex: string) => reasonOf(decodeLWWOps(fromHex(hex), alice, 5));
   expect(lwwOpsOf('')).toBe('short');

@@ -80,7 +80,7 @@ describe('the LWW-Register', () => {
     expect(context.stamp().wallMs).toBe(nowMs);
   });
 
-  test('[REG5] anyone who sees a write with the last stamp can replace it, and it stays replaced', () => {
+  test('[REG5] anyone who sees a write with the maximum timestamp can replace it, and it stays replaced', () => {
     const top = lww(at(0, carol), lastHybridTime, 'for ever');
     const [one, two] = [new LWWRegister(contextOf(alice)), new LWWRegister(contextOf(bob))];
     for (const register of [one, two])

@@ -64,7 +64,7 @@ test('[SET11] the released bytes of version 1 stay what they are', () => {
   );
 });
 
-test('[SET11] what is not in its one form is refused', () => {
+test('[SET11] a non-canonical encoding is refused', () => {
   const refused = (hex: string, decode: (bytes: Uint8Array) => { readonly ok: boolean }) =>
     decode(fromHex(hex)) as { readonly ok: boolean; readonly reason?: string };
   const twoPhase = (hex: string) => refused(hex, bytes => decodeTwoPhaseSetOps(bytes, alice, 5)).reason;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { leadsUp } from './validate-slots.ts';
 import { SeededRandom } from '../../base/random.ts';
 
-test('a way up is found from everywhere exactly when there is no ring', () => {
+test('every node reaches a root exactly when the parent pointers have no cycle', () => {
   const random = new SeededRandom('rings');
   let rings = 0;
   for (let run = 0; run < 2000; run++) {

@@ -24,7 +24,7 @@ function marksOf(text: Text): Record<string, unknown>[] {
   return Array.from({ length: text.length }, (_, at) => Object.fromEntries(text.marksAt(at)));
 }
 
-describe('marks with the last stamp there is', () => {
+describe('formatting marks with the maximum timestamp', () => {
   test('[MARK4] anyone who sees one can replace it, and it stays replaced, whatever the ids', () => {
     for (const [forger, other] of [
       ['a', 'b'],
@@ -76,7 +76,7 @@ describe('marks with the last stamp there is', () => {
   });
 
   test(
-    '[MARK4] [TEXT13] [TEXT14] three replicas, any order: the marks are the obvious ones, in every copy and after loading',
+    '[MARK4] [TEXT13] [TEXT14] three replicas, any order: the marks match the reference model, in every copy and after loading',
     { tags: 'rest' },
     () => {
       let overwritten = 0;

@@ -122,7 +122,7 @@ describe('tree operations as bytes', () => {
 
 describe('a tree as bytes', () => {
   test(
-    '[TREE12] twenty thousand damaged states throw nothing; what is taken is in its one form',
+    '[TREE12] twenty thousand damaged states throw nothing; what is accepted is canonically encoded',
     { tags: 'slow' },
     () => {
       const { tree } = example();
@@ -145,7 +145,7 @@ describe('a tree as bytes', () => {
     },
   );
 
-  test('[TREE12] what no tree can be is refused', () => {
+  test('[TREE12] a state that no tree can have is refused', () => {
     const head = [1, 1, 0xb0, ...Array<number>(15).fill(0)];
     // After the head: one run of slots at the root, slots of moves, and the subject of the case.
     const one = [1, 0, 1, 0, 0];
@@ -178,7 +178,7 @@ describe('a tree as bytes', () => {
   });
 
   test(
-    '[TREE8] [TREE11] a tree that settled, was saved and loaded takes late moves as if it had not been',
+    '[TREE8] [TREE11] a tree whose stable moves were discarded, then saved and loaded, applies late moves like one that kept them',
     { tags: 'rest' },
     () => {
       for (let seed = 0; seed < 20; seed++) {
@@ -212,7 +212,7 @@ describe('a tree as bytes', () => {
     },
   );
 
-  test('[TREE8] [TREE11] a node that a late move sends back to its settled place is there for those who add behind it', () => {
+  test('[TREE8] [TREE11] a node that a late move sends back to its last stable position can still have siblings added after it', () => {
     const a = new Tree(contextOf('a'));
     const made = ['x', 'q', 'y'].map((title, index) => a.localCreate({ parent: 'root', index }, { title }));
     const [x, q, y] = made.map(([{ id }]) => id) as [OpId, OpId, OpId];

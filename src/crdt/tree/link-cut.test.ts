@@ -12,7 +12,7 @@ import { Tree } from './tree.ts';
 countSteps();
 
 test(
-  'what is inside what is as going from parent to parent says, however nodes are moved',
+  'ancestor queries agree with following parent pointers, however nodes are moved',
   { tags: 'slow' },
   () => {
     for (let world = 0; world < 200; world++) {
@@ -71,7 +71,7 @@ test('[TREE12] moves in a deep chain cost little more each than in a shallow one
   expect(stepsOfMoves(4000)).toBeLessThan(14 * stepsOfMoves(500));
 });
 
-test('[TREE2] in trees too deep to go up step by step all moves have the order of their stamps, too', () => {
+test('[TREE2] moves apply in timestamp order also in trees too deep to walk up step by step', () => {
   const random = new SeededRandom('deep');
   const trees = ['a', 'b'].map(name => new Tree(contextOf(replicaIdOf(name))));
   const [first, second] = trees as [Tree, Tree];

@@ -171,7 +171,7 @@ describe('tree', () => {
     expect(outline(wrong)).toBe('x(y)');
   });
 
-  test('[TREE8] what is settled is forgotten: a move as old is refused, a repeat is not, and the tree stays what it is', () => {
+  test('[TREE8] stable moves are discarded: a move as old is refused, a repeat is not, and the tree does not change', () => {
     const a = treeOf('a');
     const { ids, ops } = make(a, 'xyz');
     const [x, y, z] = ids as [OpId, OpId, OpId];

@@ -67,7 +67,7 @@ describe('what is undone', () => {
     expect(undo.undo()).toBeUndefined();
   });
 
-  test('[RESTORE4] what is typed behind words that stayed does not part what comes back around them', () => {
+  test('[RESTORE4] text typed after surviving words does not split the text that is restored around them', () => {
     const { alice, undo } = pair('Tea. ');
     undo.localInsert(5, 'Bring the lanterns.', 0);
     undo.closeGroup();
@@ -172,7 +172,7 @@ describe('what is undone', () => {
     );
   });
 
-  test('[UNDO5] [RESTORE2] deleted, restored, deleted and restored again: places follow all the way', () => {
+  test('[UNDO5] [RESTORE2] deleted, restored, deleted and restored again: relative positions follow all the way', () => {
     const { alice, bob, undo, send } = pair('abc');
     const place = bob.relativePosition(1, 1);
     send(bob, undo.localDelete(0, 3, 0));
@@ -205,7 +205,7 @@ describe('what is undone', () => {
     expect(bobs.canRedo).toBe(false);
   });
 
-  test('[RESTORE3] two who undo the same deletion at once: both texts are there, places are in the one with the lesser id', () => {
+  test('[RESTORE3] two concurrent undos of one deletion restore both copies, and relative positions go to the one with the lower id', () => {
     const { alice, bob, undo, send } = pair('twice');
     const bobs = new TextUndo(bob);
     const place = alice.relativePosition(2, 1);
@@ -296,7 +296,7 @@ describe('what is undone', () => {
   );
 });
 
-describe('groups', () => {
+describe('undo groups', () => {
   test('[UNDO3] edits at most the gap apart go together; undo, redo, closing and a clock that goes back end a group', () => {
     const { alice, undo } = pair('');
     const type = (text: string, nowMs: number) => undo.localInsert(alice.length, text, nowMs);

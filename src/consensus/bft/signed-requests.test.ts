@@ -71,7 +71,7 @@ describe.each(Object.entries(engines))('%s', (_name, found) => {
       expect(rewrite({ version: 2 }, forge)).toEqual(['Ana']);
     },
   );
-  test('the same forgery succeeds in version 1', () => {
+  test('forging a request succeeds in protocol version 1', () => {
     expect(rewrite({}, item => item)).toEqual(['Eve']);
   });
   test('[PBFT16] a member that catches up by a snapshot accuses nobody', { tags: 'rest' }, () => {

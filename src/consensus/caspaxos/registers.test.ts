@@ -97,7 +97,7 @@ test('[CAS8] without a quorum a write is in doubt only where it may have been ac
   expect(three.write(1, 'Bo')).toEqual({ ok: false, reason: 'in-doubt' });
 });
 
-test('[CAS3] after a restart no ballot and no question is used again', () => {
+test('[CAS3] after a restart no ballot or query number is reused', () => {
   const three = new Three();
   three.write(1, 'Ana');
   const before = three.disks[0]!.registers.get('a')!.accepted.round;
@@ -115,12 +115,12 @@ test('[CAS1][CAS2] a ballot below the promised one is refused, and the refusal n
   expect(prepare(taken, ballot(3, 3)).answer).toMatchObject({ type: 'refused', conflict: ballot(4) });
 });
 
-test('[CAS4] of several values that of the highest ballot is gone on from, however many have another', () => {
+test('[CAS4] a proposer continues from the value of the highest ballot, however many acceptors have another', () => {
   const promise = (round: number, value: string) => ({ accepted: ballot(round), value: utf8(value) });
   expect(words(valueToGoOnFrom([promise(1, 'a'), promise(1, 'a'), promise(2, 'b')], 5))).toBe('b');
 });
 
-test('[CAS5] in a fast ballot the one value that three quarters may have is gone on from', () => {
+test('[CAS5] after a fast ballot, a proposer continues from the one value that three quarters may have accepted', () => {
   const promise = (value: string) => ({ accepted: ballot(1, 0), value: utf8(value) });
   // Of five, two are unheard: 'b' may have four, 'a' can have three at most.
   expect(words(valueToGoOnFrom([promise('a'), promise('b'), promise('b')], 5))).toBe('b');

@@ -110,7 +110,7 @@ test('[DRIVE4] what is not answered is proposed again later and later, and at on
   expect(times(1600)).toEqual([0, 100, 300, 700, 1500]);
 });
 
-test('[DRIVE4] who waits is bounded', () => {
+test('[DRIVE4] the number of waiting requests is bounded', () => {
   const driver = new Driver(
     { id: 1, random: { below: () => 1 }, tickMs: 100, electionTicks: 10, snapshotEveryEntries: 100 },
     emptyLog(),
@@ -213,7 +213,7 @@ test('[DRIVE8] a member that lost its store under its name says so, and votes no
   expect(drivers.get(lost).pass(drivers.nowMs + 60_000)).toEqual([]);
 });
 
-test('[DRIVE9] nobody speaks for another', () => {
+test('[DRIVE9] a member cannot send messages in another’s name', () => {
   const drivers = new Drivers([1, 2, 3]);
   const leader = drivers.elect();
   const [one, other] = [1, 2, 3].filter(id => id !== leader.id) as [number, number];
@@ -265,7 +265,7 @@ test('[DRIVE12] the machine’s time advances while a lease depends on it, and n
   expect(passedMs).toBeLessThanOrEqual(drivers.nowMs - fromMs + 250);
 });
 
-test('[DRIVE12] who wakes, and finds that it was elected while it slept, does not tell the time that it slept', () => {
+test('[DRIVE12] a member that wakes to find itself elected does not add its sleep to the state machine’s time', () => {
   const drivers = new Drivers([1, 2, 3]);
   const leader = drivers.elect();
   ask(drivers, leader, { type: 'grant', ttlMs: 60_000 });

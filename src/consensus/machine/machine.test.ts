@@ -59,61 +59,53 @@ const text = (bytes: Uint8Array | undefined): string | undefined =>
   bytes === undefined ? undefined : new TextDecoder().decode(bytes);
 const everything = { from: '' };
 
-test(
-  '[MACH1] whatever is asked, the answers are those of the obvious machine, and so is what can be read',
-  { tags: 'slow' },
-  () => {
-    const seen = new Set<string>();
-    fc.assert(
-      fc.property(
-        fc.array(entry, { minLength: 1, maxLength: 60, size: 'max' }),
-        fc.nat(60),
-        (entries, cut) => {
-          let machine = new Machine();
-          const obvious = new ObviousMachine();
-          machine.apply(1, encodeEntry({ type: 'open-session', member: 1, nonce: 1 }));
-          machine.apply(2, encodeEntry({ type: 'open-session', member: 2, nonce: 1 }));
-          for (const [at, made] of entries.entries()) {
-            const index = at + 3;
-            // A member that restores a snapshot in the middle does not notice.
-            if (at === cut) {
-              const restored = Machine.restore(machine.snapshot());
-              if (!restored.ok) throw new Error(restored.reason);
-              machine = restored.value;
-            }
-            const applied = machine.apply(index, encodeEntry(made));
-            if (made.type === 'advance') obvious.advance(made.byMs);
-            if (made.type !== 'request') continue;
-            const result = obvious.request(index, `${made.session}/${made.sequence}`, made.command);
-            expect(applied).toMatchObject({ answer: { type: 'answered', result } });
-            seen.add(result.type === 'wish' ? result.state.type : result.type);
-          }
-          expect(machine.revision).toBe(obvious.past.length - 1);
-          for (const lock of ['door', 'gate']) expect(machine.holder(lock)).toBe(obvious.holder(lock));
-          for (const [revision, store] of obvious.past.entries()) {
-            const read = machine.range(everything, { revision });
-            if (!read.ok) continue;
-            expect(read.items).toEqual([...store.values()].sort((a, b) => (a.key < b.key ? -1 : 1)));
-          }
-        },
-      ),
-      { numRuns: 2000 },
-    );
-    // Make sure that every kind occurs.
-    const all = [
-      'done',
-      'transacted',
-      'granted',
-      'acquired',
-      'held',
-      'refused',
-      'reserved',
-      'confirmed',
-      'taken',
-    ];
-    expect([...seen].sort()).toEqual([...all, 'cancelled', 'expired'].sort());
-  },
-);
+test('[MACH1] for any commands, answers and reads match a reference model', { tags: 'slow' }, () => {
+  const seen = new Set<string>();
+  fc.assert(
+    fc.property(fc.array(entry, { minLength: 1, maxLength: 60, size: 'max' }), fc.nat(60), (entries, cut) => {
+      let machine = new Machine();
+      const obvious = new ObviousMachine();
+      machine.apply(1, encodeEntry({ type: 'open-session', member: 1, nonce: 1 }));
+      machine.apply(2, encodeEntry({ type: 'open-session', member: 2, nonce: 1 }));
+      for (const [at, made] of entries.entries()) {
+        const index = at + 3;
+        // A member that restores a snapshot in the middle does not notice.
+        if (at === cut) {
+          const restored = Machine.restore(machine.snapshot());
+          if (!restored.ok) throw new Error(restored.reason);
+          machine = restored.value;
+        }
+        const applied = machine.apply(index, encodeEntry(made));
+        if (made.type === 'advance') obvious.advance(made.byMs);
+        if (made.type !== 'request') continue;
+        const result = obvious.request(index, `${made.session}/${made.sequence}`, made.command);
+        expect(applied).toMatchObject({ answer: { type: 'answered', result } });
+        seen.add(result.type === 'wish' ? result.state.type : result.type);
+      }
+      expect(machine.revision).toBe(obvious.past.length - 1);
+      for (const lock of ['door', 'gate']) expect(machine.holder(lock)).toBe(obvious.holder(lock));
+      for (const [revision, store] of obvious.past.entries()) {
+        const read = machine.range(everything, { revision });
+        if (!read.ok) continue;
+        expect(read.items).toEqual([...store.values()].sort((a, b) => (a.key < b.key ? -1 : 1)));
+      }
+    }),
+    { numRuns: 2000 },
+  );
+  // Make sure that every kind occurs.
+  const all = [
+    'done',
+    'transacted',
+    'granted',
+    'acquired',
+    'held',
+    'refused',
+    'reserved',
+    'confirmed',
+    'taken',
+  ];
+  expect([...seen].sort()).toEqual([...all, 'cancelled', 'expired'].sort());
+});
 
 test('[MACH2] the same entries make the same bytes, also over a snapshot at any place', () => {
   fc.assert(

@@ -134,7 +134,7 @@ const faults: Record<WatchPromise, (events: readonly Told[]) => readonly Respons
   IsCreate: events => [at([...events.slice(0, -1), { ...lastOf(events), created: !lastOf(events).created }])],
 };
 
-test.each(watchPromises)('the judge sees a watch that breaks %s', promise => {
+test.each(watchPromises)('the checker detects a watch that breaks %s', promise => {
   let broken = 0;
   fc.assert(
     fc.property(plan, planned => {

@@ -49,7 +49,7 @@ function rounds(drivers: Group): readonly (readonly string[])[] {
   return all;
 }
 
-test('a trace: a member is asked, promised, and leads', () => {
+test('a trace: a member sends prepare, gets promises, and leads', () => {
   const drivers = group([1, 2, 3]);
   while (drivers.sent.length === 0) {
     drivers.nowMs += 100;
@@ -244,7 +244,7 @@ test('[MPX14] a leader that is removed tells the others, who find another', () =
   expect(rest).toContain(drivers.leader?.id);
 });
 
-test('[MPX17] who leads does not learn from others', () => {
+test('[MPX17] a leader does not learn decisions from others', () => {
   const drivers = group([1, 2, 3]);
   const leader = drivers.elect();
   const { decidedTo } = leader;

@@ -90,7 +90,7 @@ test('[MPX3] a promise that reports only some accepted values opens only those s
   });
 });
 
-test('[MPX4] a hole below something that was found becomes nothing', () => {
+test('[MPX4] a gap below a recovered slot is filled with a no-op', () => {
   const { learner } = started();
   const leader = new Leader(ballot(5), learner);
   leader.propose(command('mine'));

@@ -64,7 +64,7 @@ function disjointQuorums(before: Configuration, after: Configuration): boolean {
   return false;
 }
 
-test('[RAFT30] whatever is changed, quorums before and after a change meet, and nobody votes and learns', () => {
+test('[RAFT30] after any membership change, the old and new quorums intersect, and nobody is both voter and learner', () => {
   const starts: Configuration = { ...emptyConfiguration, incoming: [1, 2, 3] };
   fc.assert(
     fc.property(fc.array(fc.tuple(transition, changes), { maxLength: 6 }), steps => {

@@ -349,7 +349,7 @@ describe('bugs others had', () => {
   });
 });
 
-describe('what is asked of the world', () => {
+describe('disk writes and messages', () => {
   test('[RAFT2] a vote and an acknowledgement wait for the disk; an append does not', () => {
     const { raft } = lone({ asyncWrites: true });
     const vote = { from: 2, to: 1, term: 5, lastLogIndex: 9, lastLogTerm: 4, transfer: false } as const;
@@ -404,7 +404,7 @@ describe('what is asked of the world', () => {
     expect(ask(3, 3, 1)).toMatchObject([{ granted: true }]);
   });
 
-  test('[RAFT13] who asks first does not raise its term, and who hears of a leader hears no candidate', () => {
+  test('[RAFT13] a pre-vote does not raise the term, and a member that hears from a leader ignores candidates', () => {
     const group = new Group([1, 2, 3], { preVote: true, checkQuorum: true });
     group.elect(1);
     group.raft(3).campaign();
@@ -549,7 +549,7 @@ describe('reads', () => {
 });
 
 describe('who leads', () => {
-  test('[RAFT11] who should lead more waits less, and priority 0 stands for election only when told', () => {
+  test('[RAFT11] a member with higher priority has a shorter election timeout, and priority 0 campaigns only when told', () => {
     const ticksUntilElection = (priority: number | undefined) => {
       const { raft } = lone(priority === undefined ? {} : { priority });
       for (let tick = 1; tick < 200; tick++) {

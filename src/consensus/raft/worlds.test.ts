@@ -7,7 +7,7 @@ import { World } from './world.testing.ts';
 
 /** The seed in the message is enough to see it again: `new World(seed).play(3000)`. */
 test(
-  '[RAFT1] 60 worlds: whatever is lost, doubled, overtaken, cut off and killed, what must hold holds',
+  '[RAFT1] 60 simulations: the invariants hold under loss, duplication, reordering, partitions and crashes',
   { tags: 'slow' },
   () => {
     for (let seed = 1; seed <= 60; seed++) {

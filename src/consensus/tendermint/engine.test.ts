@@ -124,7 +124,7 @@ test('[TEND6] two votes of one member for one thing count once, and are told', (
   expect(members.caught[0]).toMatchObject({ by: 4, votes: [vote('a'), vote('b')] });
 });
 
-test('[TEND6] a proposal from whose turn it is not is refused', () => {
+test('[TEND6] a proposal from a member that is not the round’s proposer is refused', () => {
   const members = settled();
   const { height } = members.get(1);
   const proposer = proposerOf(members);

@@ -63,7 +63,7 @@ test('[EPOCH1][EPOCH5] what was confirmed is there after a recovery from one sur
   expect(answered(anew, 100, put('new', utf8('3')))).toBe(true);
 });
 
-test('[EPOCH3] everybody ranks records alike', () => {
+test('[EPOCH3] all members rank epoch records alike', () => {
   const some = fc.record({ epoch: fc.integer({ min: 1, max: 3 }), signer: fc.constantFrom('a', 'b', 'c') });
   fc.assert(
     fc.property(fc.array(some, { minLength: 1, maxLength: 6 }), fc.nat(), (drawn, seed) => {

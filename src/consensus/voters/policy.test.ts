@@ -162,7 +162,7 @@ test('[VOTE5] one of three that is left alone can change nothing, and keeps what
   expect(group.voters).toEqual([1, 2, 3]);
 });
 
-test('[VOTE6] an always-on copy decides alone, however many are there; with two more of its kind three do', () => {
+test('[VOTE6] an always-on server replica is the sole voter, however many are online; with two more such replicas, three vote', () => {
   const group = new Group([1]);
   const tabs = [tab(1, hours(100)), tab(2, hours(100)), tab(3, hours(100))];
   group.pass(3000, tabs);
@@ -177,7 +177,7 @@ test('[VOTE6] an always-on copy decides alone, however many are there; with two 
   expect(group.voters).toEqual([4]);
 });
 
-test('[VOTE9] a device that is there at least twice as long takes the right over, and keeps it', () => {
+test('[VOTE9] a device that is online at least twice as long takes over as sole voter, and stays so', () => {
   const group = new Group([1]);
   group.pass(3000, [tab(1, hours(10)), tab(2, hours(18))]);
   expect(group.voters).toEqual([1]);
@@ -191,7 +191,7 @@ test('[VOTE9] a device that is there at least twice as long takes the right over
   expect(young.voters).toEqual([1]);
 });
 
-test('[VOTE9] one that is hidden hands on to one that is seen, unless that is there less than half as long', () => {
+test('[VOTE9] a voter in a hidden tab hands over to a visible one, unless that is online less than half as long', () => {
   const group = new Group([1]);
   const hidden = { isVisible: false };
   group.pass(3000, [tab(1, { ...hours(10), ...hidden }), tab(2, hours(4))]);
@@ -205,7 +205,7 @@ test('[VOTE9] one that is hidden hands on to one that is seen, unless that is th
   expect(group.voters).toEqual([2]);
 });
 
-test('[VOTE6] of those who are there as long the better class comes first', () => {
+test('[VOTE6] among devices that are online equally long, the better device class is preferred', () => {
   const classes = [
     tab(1, { isAlwaysOn: true, isVisible: false }),
     tab(1),
@@ -228,7 +228,7 @@ test('[VOTE7] while a change is on its way nothing is proposed', () => {
   expect(policy.decide(0, joint, [tab(1), tab(2)], false)).toBeUndefined();
 });
 
-test('[VOTE8] a group says how it is protected', () => {
+test('[VOTE8] a group reports its fault tolerance', () => {
   const of = (incoming: readonly MemberId[]) => protectionOf({ ...emptyConfiguration, incoming });
   expect(of([4])).toEqual({ type: 'alone', decides: 4 });
   expect(of([4, 5])).toEqual({ type: 'unprotected' });
@@ -236,7 +236,7 @@ test('[VOTE8] a group says how it is protected', () => {
 });
 
 test(
-  '[VOTE1][VOTE3][VOTE5] whatever comes and goes: one votes or three, one a device, and while two of three are there it goes on',
+  '[VOTE1][VOTE3][VOTE5] under any churn there are one or three voters, one per device, and the group progresses while two of three are online',
   { tags: 'rest' },
   () => {
     const step = fc.record({

@@ -30,7 +30,7 @@ test('[ZAB1] a leader opens the epoch after all that its quorum has accepted', (
   ]);
 });
 
-test('[ZAB1] who has accepted that epoch from another leader follows, and does not count', () => {
+test('[ZAB1] a server that accepted the same epoch from another leader follows, but does not count towards the quorum', () => {
   const { ensemble, a, b, c } = three();
   c.server.look();
   ensemble.did(c);
@@ -99,7 +99,7 @@ test('[ZAB7] a new leader is acknowledged when all that it sent is on disk, and 
   expect([epochsOf(a), logOf(a.disk)]).toEqual([[1, 2], ['1.1']]);
 });
 
-test('[ZAB9] who joins is sent what is proposed meanwhile', () => {
+test('[ZAB9] a joining follower is sent what is proposed while it syncs', () => {
   const { ensemble, a, b, c } = three();
   ensemble.crash(c);
   ensemble.start(c);

@@ -66,6 +66,8 @@ test.each(['c55d35de', 'a7ae960a'])(
   commit => readAndWriteOn(commit, [], {}),
 );
 
-test('also after a kill at each step of the migration, and with another timeoutMs', { tags: 'rest' }, () =>
-  readAndWriteOn('c55d35de', ['commit', 'witness', 'clear'], { timeoutMs: 2500 }),
+test(
+  'members read what they stored after a kill at each step of the migration, and with another timeoutMs',
+  { tags: 'rest' },
+  () => readAndWriteOn('c55d35de', ['commit', 'witness', 'clear'], { timeoutMs: 2500 }),
 );

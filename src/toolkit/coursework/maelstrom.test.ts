@@ -10,7 +10,7 @@ const parse = (line: string) => parseOptions(line.split(' '));
 const proxy = (before = ''): string =>
   `for (const type of ['read', 'write', 'cas']) on(type, async body => { ${before}; return call('lin-kv', body); });`;
 
-test('the defaults are Maelstrom’s only after a leading test', () => {
+test('the defaults are Maelstrom’s only with the `test` subcommand', () => {
   expect(parse('test --bin x').settings).toMatchObject({
     workload: 'lin-kv',
     nodes: ['n1', 'n2', 'n3', 'n4', 'n5'],
@@ -32,7 +32,7 @@ test.each([
   ['error 20', 'lin-kv --availability total', proxy(), /fewer than --availability/],
   ['refusing a second topology', 'broadcast --concurrency 2', `let n = 0; const messages = []; on('topology', () => n++ && error(10)); on('broadcast', ({ message }) => void messages.push(message)); on('read', () => ({ messages }));`, /did not acknowledge topology/],
   ['creating a key of lww-kv by cas', 'echo', `on('echo', async ({ echo }) => (await call('lww-kv', { type: 'cas', key: echo, create_if_not_exists: true })).code ? error(11) : { echo });`, /not one echo/],
-])('%s fails only after a leading test', { tags: 'rest' }, async (_, workload, code, explanation) => {
+])('%s fails only with the `test` subcommand', { tags: 'rest' }, async (_, workload, code, explanation) => {
   const flags = `--node-count 1 --time-limit 3 --seed 1 -w ${workload}`;
   expect((await run(nodeOf(code), flags)).text).toMatch(/^PASSED/);
   expect((await run(['test', nodeOf(code)], flags)).text).toMatch(explanation);

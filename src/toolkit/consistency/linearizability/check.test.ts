@@ -70,7 +70,7 @@ describe('on a register', () => {
     expect(check(registerModel, [])).toEqual({ type: 'linearizable', order: [], steps: 0 });
   });
 
-  test('the object on which it shows is named, and only its operations', () => {
+  test('the object with the violation is named, with only its operations', () => {
     const history = [
       write(0, 1, 0, 1, 'a'),
       write(0, 1, 2, 3, 'b'),
@@ -95,7 +95,7 @@ function withoutForesight<State, Input, Output>(
   return rest;
 }
 
-describe.each(cases)('$model.name, beside every order there is', ({ model, histories }) => {
+describe.each(cases)('$model.name, compared with trying every order', ({ model, histories }) => {
   test('the verdict is that of the definition, and a linearization shows it', { tags: 'rest' }, () => {
     const met = { linearizable: 0, 'not-linearizable': 0, unknown: 0 };
     fc.assert(
@@ -117,7 +117,7 @@ describe.each(cases)('$model.name, beside every order there is', ({ model, histo
     expect(met.linearizable).toBeGreaterThan(atLeast(200));
   });
 
-  test('what is blocked cannot be placed beside all that returned before it, which can', () => {
+  test('the operation reported as blocked cannot be linearized with those that returned before it, though they can without it', () => {
     fc.assert(
       fc.property(histories({ ties: false }), history => {
         const verdict = check(model, history);

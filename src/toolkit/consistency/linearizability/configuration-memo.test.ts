@@ -22,7 +22,7 @@ test('under one hash, configurations that differ in state, front or any operatio
   }
 });
 
-test('what lies before the front is not looked at: it is placed', () => {
+test('operations before the search front are ignored, since they are already linearized', () => {
   const { bits, memo } = memoOf();
   bits[0] = -1;
   expect(memo.add(0, 32, 1)).toBe(true);
@@ -30,16 +30,20 @@ test('what lies before the front is not looked at: it is placed', () => {
   expect(memo.add(0, 32, 1)).toBe(false);
 });
 
-test('it has as many different ones as a set of texts has, however far it grows', { tags: 'rest' }, () => {
-  const { bits, memo } = memoOf();
-  const random = new SeededRandom('memo');
-  const seen = new Set<string>();
-  for (let i = 0; i < 6_000; i++) {
-    for (let word = 0; word < 4; word++) bits[word] = random.below(8) << random.below(3);
-    const state = random.below(5);
-    const key = `${state} ${bits.join()}`;
-    // A hash that often collides.
-    expect(memo.add(state, 0, bits[0]! + 64 * bits[1]! + 1024 * bits[2]!)).toBe(!seen.has(key));
-    seen.add(key);
-  }
-});
+test(
+  'the memo holds as many distinct configurations as a Set of strings, however far it grows',
+  { tags: 'rest' },
+  () => {
+    const { bits, memo } = memoOf();
+    const random = new SeededRandom('memo');
+    const seen = new Set<string>();
+    for (let i = 0; i < 6_000; i++) {
+      for (let word = 0; word < 4; word++) bits[word] = random.below(8) << random.below(3);
+      const state = random.below(5);
+      const key = `${state} ${bits.join()}`;
+      // A hash that often collides.
+      expect(memo.add(state, 0, bits[0]! + 64 * bits[1]! + 1024 * bits[2]!)).toBe(!seen.has(key));
+      seen.add(key);
+    }
+  },
+);

@@ -60,7 +60,7 @@ describe('the picture', () => {
   const svg = drawPicture(storyOf(registerModel, history));
   const boxes = boxesOf(svg);
 
-  test('shows every operation once, with words, and which has no place by a sign that is no colour', () => {
+  test('shows every operation once, with a label, and marks the one that cannot be linearized by more than colour', () => {
     expect(boxes.map(({ title, role }) => [title, role])).toEqual([
       ['process 0: write 1 ⇒ ?', 'placed'],
       ['process 0: read ⇒ 1', 'placed'],
@@ -100,7 +100,7 @@ describe('the picture', () => {
         expect(a.x + a.width < b.x || b.x + b.width < a.x).toBe(true);
   });
 
-  test('keeps to itself: nothing fetched, nothing that runs, light and dark', () => {
+  test('is self-contained: nothing fetched, no scripts, light and dark themes', () => {
     expect(svg).not.toMatch(/href|<script|url\(|@import|@font-face| on\w+=/);
     expect(svg).toContain('@media (prefers-color-scheme: dark)');
   });

@@ -74,7 +74,7 @@ test.each([
   [`try { require('fs').readSync(0); } catch {}`, 'fs.readSync'],
   [`new (require('worker_threads').Worker)('');`, 'worker_threads.Worker'],
   ['Bun.stdin', 'Bun'],
-])('%s is sent to --bin', async (code, feature) => {
+])('%s cannot run in virtual time, and the error suggests --bin', async (code, feature) => {
   const { verdict, text } = await run(write({ 'a.js': code }), flags);
   expect(verdict).toBe('error');
   expect(text).toContain(`uses ${feature}, which cannot run in virtual time`);

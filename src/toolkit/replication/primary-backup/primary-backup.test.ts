@@ -119,7 +119,7 @@ describe.each(['sync', 'chain', 'craq'] as const)('%s', mode => {
     expect([write(2, 'new'), read(reader)]).toEqual([true, 'unavailable']);
   });
 
-  test('[PB6] so does one that slept with its monotonic clock stopped', () => {
+  test('[PB6] a replica that slept with its monotonic clock stopped stops reading before the others go on', () => {
     const { cluster, write, read } = begin(mode);
     write(2, 'old');
     cluster.partition([reader]);

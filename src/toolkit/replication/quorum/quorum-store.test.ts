@@ -52,7 +52,7 @@ test('[QS1] keys spread evenly, and a new member takes keys only for itself', { 
   }
 });
 
-test('[QS2] a write needs W homes, and a failure says how many it had', () => {
+test('[QS2] a write needs W of the key’s replicas, and a failure says how many it had', () => {
   const { cluster, a, b, c, x, write, stored } = begin();
   expect(cluster.process(x).homesOf(key)).toEqual([a, b, c]);
   cluster.crash(c);
@@ -75,7 +75,7 @@ test('[QS3] concurrent writes are siblings, also at one coordinator, until a wri
   expect(valuesOf(read(x))).toEqual(['grog']);
 });
 
-test('[QS3] writes without a context stop at the limit of siblings, and one with a context goes on', () => {
+test('[QS3] writes without a causal context stop at the limit of siblings, and one with a context succeeds', () => {
   const { a, read, write } = begin();
   for (let count = 0; count < siblingsMax; count++) write(a, `${count}`);
   expect(valuesOf(write(a, 'more'))).toBe('too-many-siblings');
@@ -85,7 +85,7 @@ test('[QS3] writes without a context stop at the limit of siblings, and one with
 test.each([
   [2, ['tea']],
   [1, []],
-])('[QS4] a home that missed a write reads it with R = %i: %j', (r, values) => {
+])('[QS4] a replica that missed a write reads it with R = %i: %j', (r, values) => {
   const { cluster, a, c, read, write } = begin({ r });
   cluster.partition([c], 50);
   write(a, 'tea');
@@ -102,7 +102,7 @@ test('[QS4] without notFoundOk, an empty replica does not end a read', () => {
   expect(valuesOf(read(c))).toEqual(['tea']);
 });
 
-test.each([true, false])('[QS5] a read repairs a stale home once, if readRepair is %s', readRepair => {
+test.each([true, false])('[QS5] a read repairs a stale replica once, if readRepair is %s', readRepair => {
   const { cluster, a, b, c, read, write, stored, sentOf } = begin({ readRepair, coordinatorHints: false });
   cluster.crash(c);
   write(a, 'tea');
@@ -113,7 +113,7 @@ test.each([true, false])('[QS5] a read repairs a stale home once, if readRepair 
   expect([stored(c), sentOf('repair').length]).toEqual(readRepair ? [['tea'], 1] : [undefined, 0]);
 });
 
-test('[QS6] a home that missed a delete does not bring the value back', () => {
+test('[QS6] a replica that missed a delete does not bring the value back', () => {
   const { cluster, a, c, read, write, stored } = begin({ coordinatorHints: false });
   const context = contextOf(write(a, 'tea'));
   cluster.wait(100);
@@ -126,7 +126,7 @@ test('[QS6] a home that missed a delete does not bring the value back', () => {
   expect(stored(c)).toEqual([undefined]);
 });
 
-test('[QS7] a sloppy quorum writes without any home, reads stale at the homes, and hands off after a restart', () => {
+test('[QS7] a sloppy quorum writes without any of the key’s own replicas, reads stale at those, and hands off after a restart', () => {
   const { cluster, a, b, c, x, y, read, write, stored } = begin({ sloppy: true, coordinatorHints: false });
   cluster.partition([x, y]);
   expect([write(x, 'tea').ok, valuesOf(read(y)), valuesOf(read(a))]).toEqual([true, ['tea'], []]);
@@ -139,13 +139,13 @@ test('[QS7] a sloppy quorum writes without any home, reads stale at the homes, a
   expect([x, y].map(at => cluster.disk(at).hints.size)).toEqual([0, 0]);
 });
 
-test('[QS7] fromHome refuses a quorum of stand-ins', () => {
+test('[QS7] fromHome refuses a quorum of fallback nodes', () => {
   const { cluster, x, y, write } = begin({ sloppy: true, fromHome: 1 });
   cluster.partition([x, y]);
   expect(write(x, 'tea')).toEqual({ ok: false, reason: 'too-few-homes', wanted: 1, had: 0 });
 });
 
-test('[QS8] hints go to an absent home a window at a time, and all arrive when it returns', () => {
+test('[QS8] hints go to an absent replica a window at a time, and all arrive when it returns', () => {
   const { cluster, sentOf } = begin({ members: membersUpTo(3) });
   cluster.crash(3);
   for (let count = 0; count < 100; count++)
@@ -158,7 +158,7 @@ test('[QS8] hints go to an absent home a window at a time, and all arrive when i
 });
 
 test(
-  '[QS9] anti-entropy sends only the keys that differ, and nothing once homes agree',
+  '[QS9] anti-entropy sends only the keys that differ, and nothing once replicas agree',
   { tags: 'rest' },
   () => {
     const { cluster, sentOf } = begin({

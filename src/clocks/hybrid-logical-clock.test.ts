@@ -77,7 +77,7 @@ describe('laws', () => {
   });
 });
 
-test('[SYNC8] a stamp whose logical part nears 2^53 is not followed', () => {
+test('[SYNC8] a timestamp whose logical part nears 2^53 does not advance the clock', () => {
   const clock = new HybridLogicalClock();
   expect(clock.observe({ wallMs: start, logical: Number.MAX_SAFE_INTEGER }, start)).toBe(false);
   expect(clock.stamp(start)).toEqual({ wallMs: start, logical: 0 });
@@ -99,7 +99,7 @@ const anyStamp: fc.Arbitrary<HybridTime> = fc.record({
   logical: fc.oneof(fc.constantFrom(0, stampLogicalMax - 1, stampLogicalMax), fc.nat(stampLogicalMax)),
 });
 
-describe('stamps for what overwrites', () => {
+describe('timestamps for overwriting a value', () => {
   test('[CLK7] a stamp beats the one it overwrites and every one given before, whatever others stamped', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(walls, fc.option(anyStamp, { nil: undefined }))), all => {
@@ -120,7 +120,7 @@ describe('stamps for what overwrites', () => {
     );
   });
 
-  test('[CLK7] a stamp from the far future is beaten by one step and not followed; one within the drift is', () => {
+  test('[CLK7] a timestamp from the far future is beaten by one step and does not advance the clock; one within the drift does', () => {
     const clock = new HybridLogicalClock();
     const far = { wallMs: start + clockDriftMaxMs + 1, logical: 3 };
     expect(clock.stampOver(far, start)).toEqual({ ...far, logical: 4 });

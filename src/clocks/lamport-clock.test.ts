@@ -40,7 +40,7 @@ test('[CLK1] a cause has a lower time than its effect, and all events have one o
   );
 });
 
-test('[CLK2] a time that jumps too far, or is none, is not followed', () => {
+test('[CLK2] a received time that jumps too far, or is invalid, does not advance the clock', () => {
   const clock = new LamportClock(names[0]!);
   clock.tick();
   for (const time of [0, -1, 0.5, Number.NaN, Infinity, counterMax + 1, 102])

@@ -29,7 +29,7 @@ describe('keys', () => {
     expect(toHex(keys.storage)).toBe('1c4c5827858e8cf39ce8781260f4759cade40397bc22edc2130a41d63c082d90');
   });
 
-  test('the names that hang on it are pinned', () => {
+  test('the ids derived from a secret are pinned', () => {
     const { spaceId } = spaceKeysOf(nobleCrypto, secret);
     const deviceKey = new Uint8Array(32).fill(0x11);
     expect(firstPageIdOf(nobleCrypto, spaceId)).toBe('87c509d08f71e3e856214e69254ca09c');
@@ -53,7 +53,7 @@ describe('keys', () => {
     );
   });
 
-  test('slot and incarnation do not run into each other', () => {
+  test('tab index and incarnation cannot be confused in a replica id', () => {
     const { spaceId } = spaceKeysOf(nobleCrypto, secret);
     const key = new Uint8Array(32);
     const places = [0, 1, 11, 111].flatMap(tabIndex => [0, 1, 11, 111].map(n => [tabIndex, n] as const));

@@ -24,7 +24,7 @@ test.each(Object.entries({ ...order, ...notCanonical }))(
   },
 );
 
-test('[NET103] they are weak in truth: Node will not agree on a secret with one of small order', () => {
+test('[NET103] the refused keys are really weak: Node will not agree on a secret with one of small order', () => {
   const own = createPrivateKey({
     key: {
       kty: 'OKP',
@@ -44,7 +44,7 @@ test('[NET103] they are weak in truth: Node will not agree on a secret with one 
 });
 
 test.each([`09${'00'.repeat(31)}`, `02${'00'.repeat(31)}`, `eb${'ff'.repeat(30)}7f`, 'ab'.repeat(31) + '12'])(
-  '[NET103] the X25519 key %s is none of them',
+  '[NET103] the X25519 key %s is not weak',
   key => {
     expect(isWeakEncryptionKey(fromHex(key))).toBe(false);
   },

@@ -41,7 +41,7 @@ test('with the relay switched off a frame is refused, and signals pass', async (
   expect(await to.next()).toEqual({ type: 'signal', from: alice, body: 'offer' });
 });
 
-test('a room has one ceiling: a pause comes before a drop, and signals and other rooms go on', async () => {
+test('a room has one bandwidth limit: a pause comes before a drop, and signals and other rooms go on', async () => {
   const limits = { frameBytesPerRoomBurst: 8100, frameBytesPerRoomPerSecond: 1 };
   const server = await harness.started({ limits });
   const [one, other] = [await harness.joined(server, alice), await harness.joined(server, bob)];

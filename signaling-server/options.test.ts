@@ -19,7 +19,7 @@ const unsaid = {
   dataDir: join(homedir(), '.peerloom'),
 };
 
-test('without anything said the port is 8080, on all addresses', () => {
+test('by default the port is 8080, on all addresses', () => {
   expect(readOptions([], {})).toEqual({ ok: true, value: unsaid });
   expect(readOptions([], { PORT: '' })).toEqual({ ok: true, value: unsaid });
 });
@@ -85,7 +85,7 @@ test('static files need a folder, and a server for their pages', () => {
   expect(readOptions(['--static', '--also', ...also], {}).ok).toBe(false);
 });
 
-test('the environment says what the command line would, which has the last word', () => {
+test('environment variables set the same options as flags, and flags take precedence', () => {
   const links = ['https://a.example/s#one', 'https://a.example/s#two'];
   const env = {
     PORT: '1',

@@ -69,7 +69,7 @@ test('a proxy that passes on neither Upgrade nor Host gets both faults reported 
   expect(lines).toEqual([expect.stringContaining('Upgrade header'), expect.stringContaining('Host header')]);
 });
 
-test('a path that the proxy has left on is said, and an invitation with a "/" too many is not', async () => {
+test('a path prefix that the proxy did not strip is reported, and an invitation with an extra "/" is not', async () => {
   const server = await harness.started();
   const headers = { 'sec-fetch-mode': 'navigate' };
   for (const path of ['/', '/s', '/s/', '/lab/']) await ask(server, path, { headers });
@@ -78,7 +78,7 @@ test('a path that the proxy has left on is said, and an invitation with a "/" to
   expect(lines).toEqual([expect.stringContaining('take that path off')]);
 });
 
-test('a server that is full, one that is gone and one that nobody vouches for are told apart', async context => {
+test('a full server, an unreachable one and one with an untrusted certificate are distinguished', async context => {
   const full = await harness.started({ limits: { sockets: 1 } });
   await harness.joined(full, alice);
   expect(await faultAt(full)).toBe('full');

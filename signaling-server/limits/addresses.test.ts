@@ -43,7 +43,7 @@ test.each([
   expect(toHex(addressBytes(text) ?? new Uint8Array())).toBe(hex);
 });
 
-test('what is no address has no bytes, and one key for all', () => {
+test('an invalid address parses to no bytes, and all such addresses share one rate-limit key', () => {
   for (const text of ['', 'localhost', '1.2.3', '1:2', '::g', '1.2.3.4.5']) {
     expect(addressBytes(text)).toBeUndefined();
     expect(addressKey(text)).toBe('unknown');

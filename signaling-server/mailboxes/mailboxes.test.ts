@@ -132,14 +132,17 @@ describeStores(usePostgres(), newStore => {
     ['mailbox-full', { mailboxMegabytes: 1 }],
     ['address-full', { mailboxMegabytesPerAddress: 1 }],
     ['host-full', { mailboxMegabytesInAll: 1 }],
-  ] as const)('[MAIL5] %s is said, also to uploads at once and after a restart', async (reason, limits) => {
-    const port = await host(limits);
-    const { token } = new Uploader(port);
-    const uploader = (at: number) => new Uploader(at, reason === 'mailbox-full' ? token : undefined);
-    const answers = await Promise.all([1, 2, 3, 4].map(() => uploader(port).put(kB(400))));
-    expect(answers.sort()).toEqual([reason, reason, 'stored', 'stored']);
-    expect(await uploader(await host(limits)).put(kB(400))).toBe(reason);
-  });
+  ] as const)(
+    '[MAIL5] %s is reported, also to concurrent uploads and after a restart',
+    async (reason, limits) => {
+      const port = await host(limits);
+      const { token } = new Uploader(port);
+      const uploader = (at: number) => new Uploader(at, reason === 'mailbox-full' ? token : undefined);
+      const answers = await Promise.all([1, 2, 3, 4].map(() => uploader(port).put(kB(400))));
+      expect(answers.sort()).toEqual([reason, reason, 'stored', 'stored']);
+      expect(await uploader(await host(limits)).put(kB(400))).toBe(reason);
+    },
+  );
 
   test('[MAIL5] each address has a quota and a rate of its own, which downloads count towards', async () => {
     const limits = {
@@ -204,7 +207,7 @@ describeStores(usePostgres(), newStore => {
   });
 
   test(
-    '[MAIL2] every acknowledged part survives kill -9 in the middle of uploads',
+    '[MAIL2] every acknowledged upload survives kill -9 in the middle of uploads',
     { tags: 'slow', timeout: 120_000 },
     async () => {
       const port = await freePort();
@@ -230,7 +233,7 @@ describeStores(usePostgres(), newStore => {
     },
   );
 
-  test('[MAIL2] a damaged part is deleted when it is read, and its room is free again', async () => {
+  test('[MAIL2] a damaged upload is deleted when it is read, and its space is freed', async () => {
     const ana = new Uploader(await host({ mailboxMegabytes: 1 }));
     await ana.put(kB(600));
     await damageParts(location, nameOf(ana));

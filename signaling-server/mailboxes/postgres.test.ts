@@ -36,7 +36,7 @@ describeWithPostgres('PostgreSQL', () => {
   });
   afterEach(() => harness.stop());
 
-  test('[MAIL4] of 200 racing replacements through three processes, each leaves one part', async () => {
+  test('[MAIL4] of 200 racing replacements through three processes, each leaves one stored upload', async () => {
     const servers = await Promise.all([start(), start(), start()]);
     const ana = new Uploader(servers[0].port);
     for (let round = 0; round < 200; round++) {
@@ -59,7 +59,7 @@ describeWithPostgres('PostgreSQL', () => {
     expect((await Promise.all(puts)).filter(answer => answer === 'stored')).toHaveLength(2);
   });
 
-  test('[MAIL5] after any concurrent puts, blocks and sweeps, the usage rows equal the stored parts', async () => {
+  test('[MAIL5] after any concurrent puts, blocks and sweeps, the usage rows equal the stored uploads', async () => {
     const stores = [await openStore(url), await openStore(url)] as const;
     for (const store of stores) onTestFinished(() => store.close());
     const step = fc.record({
@@ -98,7 +98,7 @@ describeWithPostgres('PostgreSQL', () => {
     await fc.assert(property, { numRuns: 20 });
   }, 60_000);
 
-  test('[MAIL2] while it is away requests are refused and rooms work, and no acknowledged put is lost', async () => {
+  test('[MAIL2] while PostgreSQL is down requests are refused and rooms work, and no acknowledged put is lost', async () => {
     const database = await postgres();
     // An operator's setting that would acknowledge commits before they are on the disk.
     await sql(url, `alter database ${new URL(url).pathname.slice(1)} set synchronous_commit = off`);

@@ -151,7 +151,7 @@ describe('rooms across processes', () => {
     await harness.joined(one, bob);
   });
 
-  test('frames that cross count against the room’s ceiling on both processes', async () => {
+  test('frames between processes count against the room’s bandwidth limit on both', async () => {
     const { one, two } = await cluster({ frameBytesPerRoomBurst: 100_000, frameBytesPerRoomPerSecond: 1e-3 });
     const [a, b] = await pair(one, two);
     send(a, bob, longBody, 'frame');

@@ -20,7 +20,7 @@ async function callsFor(rings: readonly number[], results: Result[], gaveUp = vi
   return calls;
 }
 
-test('[PUSH1] rings in the quiet time become one at its end', async () => {
+test('[PUSH1] push notifications during the quiet period are coalesced into one at its end', async () => {
   expect(await callsFor([0, 5, 300, 2000], [])).toEqual([0, 600, 2000]);
 });
 

@@ -84,7 +84,7 @@ test('an endpoint that is not on the list is refused without a connection', asyn
   expect(service.connections()).toBe(0);
 });
 
-test('the list has only https to the makers’ own hosts', () => {
+test('the allowlist has only https endpoints on the browser vendors’ own hosts', () => {
   const allowed = [
     'https://jmt17.google.com/a',
     'https://fcm.googleapis.com/a',

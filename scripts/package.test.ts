@@ -258,7 +258,7 @@ describe('its commands', () => {
     },
   );
 
-  test('peerloom serves the app and the meeting point', async () => {
+  test('peerloom serves the app and signaling', async () => {
     await served([], async url => {
       expect(await (await fetch(url)).text()).toContain('<title>Peerloom</title>');
       expect((await fetch(`${url}/readyz`)).status).toBe(200);
@@ -266,7 +266,7 @@ describe('its commands', () => {
   });
 
   test(
-    'without what is native, keeping a copy is refused with what is missing and what to do',
+    'without the native dependencies, running an always-on copy is refused with what is missing and what to do',
     { tags: 'rest' },
     async () => {
       const link = `http://127.0.0.1:1/s#${encodeLinkFragment(new Uint8Array(32))}`;
@@ -283,24 +283,29 @@ describe('its commands', () => {
     },
   );
 
-  test('with it, peerloom --keep keeps a copy at its own meeting point', { tags: 'rest' }, async () => {
-    const linked = ['classic-level', 'node-datachannel'].map(name => join(home, 'node_modules', name));
-    for (const at of linked)
-      symlinkSync(join(ROOT, 'node_modules', at.slice(home.length + 14)), at, 'junction');
-    try {
-      // The port is known before the server is: a link leads to it.
-      const port = await served([], url => Promise.resolve(new URL(url).port));
-      const link = `http://127.0.0.1:${port}/s#${encodeLinkFragment(new Uint8Array(32))}`;
-      const args = ['--port', port, '--keep', link, '--data', join(folder, 'kept')];
-      await served(args, async (url, said) => {
-        await expect.poll(said, { timeout: 60_000 }).toContain(`keeps its copy in ${join(folder, 'kept')}`);
-        const rooms = async () => ((await (await fetch(`${url}/healthz`)).json()) as { rooms: number }).rooms;
-        await expect.poll(rooms, { timeout: 60_000 }).toBe(1);
-      });
-    } finally {
-      for (const at of linked) rmSync(at);
-    }
-  });
+  test(
+    'with the native dependencies, peerloom --keep keeps a copy through its own signaling server',
+    { tags: 'rest' },
+    async () => {
+      const linked = ['classic-level', 'node-datachannel'].map(name => join(home, 'node_modules', name));
+      for (const at of linked)
+        symlinkSync(join(ROOT, 'node_modules', at.slice(home.length + 14)), at, 'junction');
+      try {
+        // The port is known before the server is: a link leads to it.
+        const port = await served([], url => Promise.resolve(new URL(url).port));
+        const link = `http://127.0.0.1:${port}/s#${encodeLinkFragment(new Uint8Array(32))}`;
+        const args = ['--port', port, '--keep', link, '--data', join(folder, 'kept')];
+        await served(args, async (url, said) => {
+          await expect.poll(said, { timeout: 60_000 }).toContain(`keeps its copy in ${join(folder, 'kept')}`);
+          const rooms = async () =>
+            ((await (await fetch(`${url}/healthz`)).json()) as { rooms: number }).rooms;
+          await expect.poll(rooms, { timeout: 60_000 }).toBe(1);
+        });
+      } finally {
+        for (const at of linked) rmSync(at);
+      }
+    },
+  );
 });
 
 /** Each block of code that a page shows in a language that Node or the compiler reads. */
@@ -369,7 +374,7 @@ describe('its libraries', () => {
   });
 
   test.each(['cluster', 'true-time', 'lost-disk'])(
-    'examples/%s.ts says what it says there, and ends',
+    'examples/%s.ts prints the output that it documents, and exits',
     { tags: 'rest' },
     async name => {
       const natives = ['classic-level', 'node-datachannel'];
@@ -431,7 +436,7 @@ describe('its libraries', () => {
     }
   });
 
-  test.each(examples)('$name says what it says there', ({ code }) => expectOutput(code, 3));
+  test.each(examples)('$name prints the output that it documents', ({ code }) => expectOutput(code, 3));
 
   async function expectOutput(code: string, linesMin: number): Promise<void> {
     const file = join(home, 'example.mjs');

@@ -7,7 +7,7 @@ import { judgeFolder } from './transactions/files.ts';
 
 const wrongIn = (results: readonly unknown[]): boolean[] => results.map(result => result !== undefined);
 
-test('the readers of quorums tell a right case from a wrong one', () => {
+test('the quorum conformance checks tell a right case from a wrong one', () => {
   const read = { n: 3, r: 2, answers: 1, deleted: 1, notFound: 2 };
   const cases = [
     { ...read, reply: { notFound: true } },
@@ -33,7 +33,7 @@ test(
   },
 );
 
-test('the readers of chains tell a right case from a wrong one', () => {
+test('the chain replication conformance checks tell a right case from a wrong one', () => {
   const piece = { chain: 1, committed: 2, pending: 2 };
   const rows = [
     { here: piece, there: null, action: 'send' },
@@ -57,7 +57,7 @@ test('the readers of chains tell a right case from a wrong one', () => {
 
 for (const [suite, judge] of Object.entries({ quorums: judgeQuorums, chains: judgeChains }))
   describeWithData(`the published cases of ${suite}`, suite, folder => {
-    test('all pass', { tags: 'slow' }, () => {
+    test('all conformance cases pass', { tags: 'slow' }, () => {
       expect(judgeFolder(suite, folder, byCase(judge)).failed).toEqual([]);
     });
   });

@@ -8,7 +8,7 @@ const all = [...plants, ...spreadingPlants];
 
 testFit(all);
 
-test('there are at least eight bugs', () => {
+test('there are at least eight planted bugs', () => {
   expect(plants.length).toBeGreaterThanOrEqual(8);
 });
 

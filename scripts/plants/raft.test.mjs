@@ -10,7 +10,7 @@ const all = [...plants, ...operationPlants];
 testFit(all);
 testScenario('raft');
 
-test('there are at least twenty bugs', () => {
+test('there are at least twenty planted bugs', () => {
   expect(all.length).toBeGreaterThanOrEqual(20);
 });
 

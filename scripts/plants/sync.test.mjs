@@ -5,7 +5,7 @@ import { testFit, testScenario } from './suite.mjs';
 testFit(plants);
 testScenario('sync', 1);
 
-test('there are bugs of documents, sync, clocks and storage', () => {
+test('there are planted bugs for documents, sync, clocks and storage', () => {
   expect(new Set(plants.map(({ area }) => area))).toEqual(new Set(['crdt', 'sync', 'clocks', 'storage']));
   expect(plants.length).toBeGreaterThanOrEqual(12);
 });

@@ -19,7 +19,7 @@ const plant = {
   ],
 };
 
-test('[LOCK11] files that are named by batch id are found', { tags: 'rest' }, async () => {
+test('[LOCK11] the planted bug of naming files by batch id is detected', { tags: 'rest' }, async () => {
   const external = ['classic-level', 'node-datachannel', 'simple-peer', 'ws'];
   const { script, remove } = await bundle('headless/vault.testing.ts', 'peerloom-vault', plant, external);
   const server = await createSignalingServer({ distDir: '/nowhere', host: '127.0.0.1', port: 0 });

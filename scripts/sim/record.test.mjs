@@ -23,7 +23,7 @@ test('a run resumes from its recorded results, without the half-written last lin
   expect(openRecord(file, head).outcomes).toEqual([{ seed: '4' }, { seed: '5' }]);
 });
 
-test('the record of other code is not gone on with', () => {
+test('results recorded for different code are not resumed', () => {
   const file = join(folder, 'long');
   openRecord(file, head);
   expect(() => openRecord(file, { ...head, code: 'other' })).toThrow('another run');

@@ -74,7 +74,7 @@ describe('traces', () => {
     expect(trace.transactions.map(({ patches }) => patches)).toEqual([[], [[0, 0, 'ab😀']], []]);
   });
 
-  test('ten times over, each time before what is there', () => {
+  test('a trace repeated ten times inserts each repetition before the existing text', () => {
     const trace = prepare('t', { endContent: 'ab', txns: [{ patches: [[0, 0, 'ab']] }] });
     expect(repeated(trace, 3)).toMatchObject({ end: 'ababab', patches: 3 });
   });

@@ -6,7 +6,7 @@ import { ModelCounter, ModelList, ModelMap, ModelSet, ModelTree } from './models
 import { subjects } from './subjects.ts';
 import type { Subject, Workload } from './workload.ts';
 
-describe('the obvious values', () => {
+describe('the reference models', () => {
   test('a counter counts, a set has what was added and not removed, a map what was set last', () => {
     const counter = new ModelCounter();
     counter.add(5);
@@ -118,7 +118,7 @@ function verdict<V>({ wrong }: Workload<V>, view: unknown): string | undefined {
   }
 }
 
-describe('what comes of the edits is checked', { tags: 'slow' }, () => {
+describe('the result of the edits is checked', { tags: 'slow' }, () => {
   const library = peerloom();
   test.each(kinds)('%s: a right view passes, and one that is spoiled does not', kind => {
     switch (kind) {

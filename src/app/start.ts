@@ -112,8 +112,11 @@ async function show(root: HTMLElement, arrival: Arrival): Promise<void> {
   const isBlank = session.lastDocument === undefined || session.page.text() === '';
   root.addEventListener(
     'tools-ready',
-    ({ target }) =>
-      void whenLoaded('tools').then(tools => tools.startWatchers(session, target as HTMLElement)),
+    event => {
+      // `event.target` would be the whole frame, beside which no notice is drawn.
+      const [inFrame] = event.composedPath() as [HTMLElement];
+      void whenLoaded('tools').then(tools => tools.startWatchers(session, inFrame));
+    },
     { once: true },
   );
   shell.showSpace(root, session, { joining: isJoiner && isBlank });

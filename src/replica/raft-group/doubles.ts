@@ -22,15 +22,22 @@ export class Doubles {
    * on one (AGREE38).
    */
   readonly #earlierLinks = new Set<LinkId>();
+  /** If this tab has just thawed, it learns of such links only after it has taken over, from its queued events. */
+  readonly #earlierUntilMs: number;
 
   constructor(host: Pick<RaftGroupHost, 'clock' | 'reached' | 'emit'>, isTakenOver: boolean) {
     this.#host = host;
+    this.#earlierUntilMs = isTakenOver ? host.clock.monotonicMs() + lastMessagesMs : -Infinity;
     if (isTakenOver) for (const { linkId } of host.reached()) this.#earlierLinks.add(linkId);
   }
 
   /** On its own link: what a neighbour passes on may be old. */
   received(peer: ReplicaId): void {
-    if (!this.#firstSeenMs.has(peer)) this.#firstSeenMs.set(peer, this.#host.clock.monotonicMs());
+    const nowMs = this.#host.clock.monotonicMs();
+    const link = [...this.#host.reached()].find(({ replicaId }) => replicaId === peer);
+    if (link !== undefined && nowMs < this.#earlierUntilMs) this.#earlierLinks.add(link.linkId);
+    if (link !== undefined && this.#earlierLinks.has(link.linkId)) return;
+    if (!this.#firstSeenMs.has(peer)) this.#firstSeenMs.set(peer, nowMs);
   }
 
   /** Whether one of them is there, and no tab that has ended. */

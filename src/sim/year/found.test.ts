@@ -8,6 +8,7 @@ import { planYear, settingsOf } from './plan.ts';
 import { planPotluck, runPotluck } from './potluck.ts';
 import { runYear } from './scenario.ts';
 import { planSignUps, runSignUps } from './sign-ups.ts';
+import { planPhones, runPhones } from './tabs/phones.ts';
 
 const plain = { longLogBatches: 1024, compacts: false, erases: false, diskStallMs: 0, loadMs: 20 };
 const compacted = { longLogBatches: 8, compacts: true };
@@ -91,3 +92,8 @@ test(
     expect(counts).toMatchObject({ repairs: expect.toSatisfy((count: number) => count > 0) });
   },
 );
+
+test('[AGREE38] a tab that thaws and takes the vote over does not take queued messages for a copy', async () => {
+  const { violation } = await runPhones(planPhones('143124'));
+  expect(violation).toBeUndefined();
+});

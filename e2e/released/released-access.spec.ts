@@ -56,9 +56,13 @@ const tall = { viewport: { width: 1440, height: 1200 } };
 const open = (page: Page, name: string) =>
   page.getByRole('navigation', { name: 'Documents' }).getByRole('link', { name }).click();
 
-/** 755f7a18 showed a reply last, after its author's name. Now it follows the owner's name, which stands once. */
-const withNamesOnce = (pattern: string): string =>
+/**
+ * 755f7a18 showed a reply last, after its author's name. Now it follows the owner's name, which stands once.
+ * A free slot says so.
+ */
+const asOnTiles = (pattern: string): string =>
   pattern
+    .replace(' Book$', ' Free · Book$')
     .replaceAll(/(Ana|Yours) Ana: “/g, '$1: “')
     .replace(String.raw`Leo \(guest\) Leo`, 'Leo')
     .replace(/( This was .*\.\*)Mia \\\(guest\\\)(: “.*”)/, '$2$1');
@@ -84,7 +88,7 @@ async function showsDocuments(
     // What a release stored says who has the place. The action that a taken slot offers is today's.
     await expect
       .poll(async () => (await row.innerText()).replace(/\s+/g, ' ').replace(' Join waiting list', '').trim())
-      .toMatch(new RegExp(withNamesOnce(says)));
+      .toMatch(new RegExp(asOnTiles(says)));
   }
   await open(page, expected.page.name);
   const { words, never, picture, comment } = expected.page;

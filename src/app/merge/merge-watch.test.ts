@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { Line } from '../../replica/line.testing.ts';
+import type { PeerStatus } from '../../replica/status.ts';
 import { peer } from '../testing/plain-status.ts';
 import { MergeWatch } from './merge-watch.ts';
 
@@ -41,3 +42,24 @@ test('a tab that wrote nothing while it was alone reads no history when it meets
   expect(watch.isSettling).toBe(false);
   expect(past).not.toHaveBeenCalled();
 });
+
+test.each(['through', 'connected'] as const)(
+  'a merge is reported although a peer that is "%s" takes seconds to answer',
+  state => {
+    const line = new Line(5);
+    const [ana, bo] = line.ends;
+    const watch = new MergeWatch(ana.replica);
+    const pill = { type: 'together', holding: 1, known: 2, keeping: false, signaling: 'connected' } as const;
+    const note = (atMs: number, status: Pick<PeerStatus, 'state' | 'behind'>) =>
+      watch.note({ pill, peers: [{ ...peer(1), ahead: 0, ...status }] }, atMs, atMs);
+    watch.note({ pill: { type: 'offline', changes: 0 }, peers: [] }, 0, 0);
+    ana.type('a');
+    bo.type('b');
+    line.roundTripsUntil(() => line.ends.every(({ replica }) => replica.status().keeping.type === 'kept'));
+    for (const atMs of [10_000, 12_000, 14_000]) note(atMs, { state, behind: 1 });
+    line.connect();
+    line.roundTripsUntil(() => line.ends.every(end => end.text().length === 2));
+    const reports = [15_000, 17_000].map(atMs => note(atMs, { state: 'connected', behind: 0 }));
+    expect(reports).toEqual([false, true]);
+  },
+);

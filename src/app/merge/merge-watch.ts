@@ -1,6 +1,7 @@
 /**
  * Detects when this tab has reconnected after being cut off from all peers, and counts what was merged. It
- * has caught up when no connected peer has anything that it lacks, and nothing has arrived for a moment.
+ * has caught up when a connected peer has acknowledged its edits, none has anything that it lacks, and nothing
+ * has arrived for a moment.
  */
 import type { Divergence } from '../../replica/log/divergence.ts';
 import { divergenceSince } from '../../replica/log/divergence.ts';
@@ -65,13 +66,17 @@ export class MergeWatch {
     this.#back ??= { sinceMs: nowMs, wallMs };
     if (delivered.length !== this.#grown.count) this.#grown = { count: delivered.length, atMs: nowMs };
     const backMs = nowMs - this.#back.sinceMs;
+    const hasWritten = this.#own.place >= fork;
+    // A peer counts as present before its link carries anything. Until it acknowledges our edits, what we know
+    // of its clock is from before the partition.
     const isSettled =
+      (this.#wasLevel || !hasWritten) &&
       nowMs - this.#grown.atMs >= quietForMs &&
       peers.every(({ state, ahead }) => state !== 'connected' || ahead === 0);
     if (backMs < backForMs || (!isSettled && backMs < settledAfterMs)) return false;
     const joinedMs = this.#back.wallMs;
     // Most reconnections merge nothing, and must not read a long history from the disk.
-    const mayMerge = joinedMs - partitionedMs >= apartMinMs && this.#own.place >= fork;
+    const mayMerge = joinedMs - partitionedMs >= apartMinMs && hasWritten;
     const isHeld = (delivered.heldFrom ?? 0) <= fork;
     if (mayMerge && !isHeld && this.#replica.readFurther()) return false;
     const lanes = mayMerge && isHeld ? this.#divergence() : undefined;

@@ -67,9 +67,7 @@ export function showModal(dialog: HTMLDialogElement | null | undefined): void {
   });
 }
 
-/** A listener for the `toggle` event of a popover. */
-export function closePopoverOnBack({ target, newState }: ToggleEvent): void {
-  const popover = target as HTMLElement;
-  if (newState === 'open')
-    closeOnBack({ isOpen: () => popover.matches(':popover-open'), close: () => popover.hidePopover() });
+/** Call it when a popover has opened. Its `toggle` event is too late: on a busy device, Back can come first. */
+export function closePopoverOnBack(popover: HTMLElement): void {
+  closeOnBack({ isOpen: () => popover.matches(':popover-open'), close: () => popover.hidePopover() });
 }

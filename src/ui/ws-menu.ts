@@ -72,7 +72,6 @@ export class WsMenu extends LitElement {
     if (event.newState === 'open') this.open = true;
   }
   #toggled(event: ToggleEvent): void {
-    closePopoverOnBack(event);
     this.open = event.newState === 'open';
     if (this.#hadFocus) this.trigger.focus();
     this.#hadFocus = false;
@@ -82,6 +81,7 @@ export class WsMenu extends LitElement {
   #toggle(): void {
     this.menu.togglePopover();
     if (!this.menu.matches(':popover-open')) return;
+    closePopoverOnBack(this.menu);
     this.performUpdate();
     this.#place();
     this.#buttons[0]?.focus();

@@ -140,8 +140,9 @@ export async function readScreens(page: Page, ownName: string, slots: readonly s
   );
   const pressed = await byName(answers, answer => ballot(page, answer).getAttribute('aria-pressed'));
   await show(page, 'counters');
+  // A list with `content-visibility: auto` has no `innerText` before its first frame.
   const counts = await byName(counters, async name =>
-    Number(await page.getByRole('status', { name }).innerText()),
+    Number.parseInt((await page.getByRole('status', { name }).textContent()) ?? '', 10),
   );
   await show(page, 'sheet');
   await expect(page.locator('ws-bookings .bookable')).toHaveCount(slots.length);

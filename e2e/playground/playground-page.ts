@@ -71,7 +71,11 @@ export class PlaygroundPage {
   /** Has every step done. */
   async play(title: string, steps: number): Promise<void> {
     await this.begin(title);
-    for (let step = 1; step <= steps; step++) {
+    await this.finish(1, steps);
+  }
+  /** Has the steps from `first` on done. */
+  async finish(first: number, steps: number): Promise<void> {
+    for (let step = first; step <= steps; step++) {
       await expect(this.story).toContainText(`${String(step)} of ${String(steps)}`);
       await this.press('Do it for me');
     }

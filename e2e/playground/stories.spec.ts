@@ -45,7 +45,19 @@ test('the five stories, one after another, on five devices @rest', async ({ brow
   await playground.play('Tag and untag', 5);
   await expect(playground.story).toContainText(/All count 1: .* The tag stays/);
 
-  await playground.play('Slow or dead', 3);
+  // One slow link gets nobody suspected. The story says so, and offers another attempt, as it does whenever phi
+  // stays below its threshold.
+  await playground.begin('Slow or dead');
+  await expect(playground.story).toContainText('1 of 3');
+  await playground.choose('Ana', 'Slow: Ana to Bo');
+  await expect(playground.story).toContainText('has not had to refute anything');
+  const offer = playground.page.getByRole('button', { name: 'Do it for me', disabled: false });
+  const isOffered = playground.story.filter({ hasText: 'has not had to refute' }).filter({ has: offer });
+  await expect(async () => {
+    if (await isOffered.isVisible()) await playground.press('Do it for me');
+    expect(await playground.story.textContent()).toContain('2 of 3');
+  }).toPass({ timeout: 150_000 });
+  await playground.finish(2, 3);
   await expect(playground.story).toContainText('Only a refutation');
 
   await playground.play('Two people, one boat', 3);

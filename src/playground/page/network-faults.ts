@@ -4,7 +4,7 @@ import type { LinkConditions } from '../../app/runtime/network-levers.ts';
 export const linkFaults = ['cut', 'slow', 'lossy'] as const;
 export type LinkFault = (typeof linkFaults)[number];
 
-/** Long enough for phi to pass its threshold, and short enough for a refutation to arrive in time. */
+/** Usually long enough for phi to pass its threshold, and short enough for a refutation to arrive in time. */
 export const slowDelayMs = 3000;
 export const lossyShare = 0.3;
 

@@ -130,10 +130,25 @@ const slowOrDead: Story = {
     const { name } = device;
     const others = playground.devices.filter(one => one !== device);
     const hasRefuted = watchEvents(playground, 'refutation', name);
+    // A constant delay causes a single silence. Phi may stay below its threshold in it: young links and busy
+    // devices get more time.
+    const wasTolerated = (): boolean =>
+      playground.faults.hasLinkFaults && nowMs() - (playground.lastFaultMs ?? 0) > 3 * slowDelayMs;
     yield {
-      text: `In ${name}’s ⋯ menu, slow its links to all. Its heartbeats come ${String(slowDelayMs / 1000)} s late, and phi climbs.`,
+      get text() {
+        return wasTolerated()
+          ? `${name} has not had to refute anything: a detector allows for some delay. Press Heal, wait a moment, and slow its links to all again.`
+          : `In ${name}’s ⋯ menu, slow its links to all. Its heartbeats come ${String(slowDelayMs / 1000)} s late, and phi climbs.`;
+      },
       isDone: hasRefuted,
-      run: () => playground.setLinkFault(device, others, 'slow'),
+      run: async () => {
+        if (playground.hasNetworkFault) {
+          playground.heal();
+          // The delayed messages are still arriving, and would fill the next silence.
+          await new Promise(resolve => setTimeout(resolve, slowDelayMs));
+        }
+        playground.setLinkFault(device, others, 'slow');
+      },
     };
     const statesOfIt = () =>
       others.flatMap(

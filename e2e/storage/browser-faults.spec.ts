@@ -22,7 +22,7 @@ async function disconnect(page: Page, forGood: boolean): Promise<void> {
 }
 
 for (const forGood of [false, true])
-  test(`[STORE17] nothing typed is lost when the browser closes the database ${forGood ? 'until a reload' : 'once'} @rest`, async ({
+  test(`[DISK17] nothing typed is lost when the browser closes the database ${forGood ? 'until a reload' : 'once'} @rest`, async ({
     browser,
     server,
   }) => {
@@ -47,7 +47,7 @@ for (const forGood of [false, true])
     await ana.shows('Before. After. On. Bo.');
   });
 
-test('[STORE17] a name chosen while the database is unreachable survives reloads @rest', async ({
+test('[DISK17] a name chosen while the database is unreachable survives reloads @rest', async ({
   context,
   server,
 }) => {

@@ -56,7 +56,7 @@ export function faultSuite(
     test.each([
       ['a flipped bit', flipped],
       ['a torn tail', (bytes: Uint8Array, bit: number) => bytes.slice(0, bit >> 3)],
-    ])('[STORE18] %s is never read as data', { tags: 'slow' }, async (_, damage) => {
+    ])('[DISK18] %s is never read as data', { tags: 'slow' }, async (_, damage) => {
       const random = new SeededRandom(1);
       const sound = medium.newLocation();
       // In two runs, so that LevelDB has a table and a log.
@@ -80,7 +80,7 @@ export function faultSuite(
     });
 
     test(
-      '[STORE19] a full disk loses nothing, and the store goes on when there is room',
+      '[DISK19] a full disk loses nothing, and the store goes on when there is room',
       { tags: 'rest' },
       async ({ skip }) => {
         const disk = medium.smallDisk() ?? skip('no file system may be mounted here');

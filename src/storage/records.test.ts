@@ -12,7 +12,7 @@ import {
 
 const replicaId = 'a'.repeat(32) as ReplicaId;
 
-test('[STORE8] golden bytes of version 1', () => {
+test('[DISK8] golden bytes of version 1', () => {
   const key = rowKeyBytes({ replicaId, sequence: 258 });
   expect(toHex(key)).toBe(`${replicaId}0000000000000102`);
   expect(toHex(checksumRecord('outbox', key))).toBe('0100000000e497c170');
@@ -21,7 +21,7 @@ test('[STORE8] golden bytes of version 1', () => {
   expect(openRecord('batch', new Uint8Array(56).fill(1), record)).toMatchObject({ ok: true });
 });
 
-test('[STORE8] a record decodes only under its own kind and key, and each refusal says why', () => {
+test('[DISK8] a record decodes only under its own kind and key, and each refusal says why', () => {
   const key = rowKeyBytes({ replicaId, sequence: 1 });
   const record = checksumRecord('outbox', key, Uint8Array.of(5));
   const other = rowKeyBytes({ replicaId, sequence: 2 });
@@ -34,7 +34,7 @@ test('[STORE8] a record decodes only under its own kind and key, and each refusa
   expect(openRecord('outbox', key, later)).toEqual({ ok: false, reason: 'version' });
 });
 
-test('[STORE1] keys read back as they were, far beyond 32 bits, and whatever else is none', () => {
+test('[DISK1] keys read back as they were, far beyond 32 bits, and whatever else is none', () => {
   const key = { replicaId, sequence: 2 ** 48, batchId: 'c'.repeat(64) as BatchId };
   expect(readBatchKey(batchKeyBytes(key))).toEqual(key);
   expect(readBatchKey(batchKeyBytes(key).subarray(1))).toBeUndefined();

@@ -46,7 +46,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       for (const store of opened.splice(0)) store.close();
     });
 
-    test('[STORE1] what was committed is loaded, by replica and sequence', async () => {
+    test('[DISK1] what was committed is loaded, by replica and sequence', async () => {
       const { first } = await openBoth();
       const batches = [batchOf(bob, 0), batchOf(alice, 300), batchOf(alice, 2)];
       const head = { replicaId: alice, sequence: 300, batchId: batchOf(alice, 300).batchId };
@@ -65,14 +65,14 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       expect(loaded.outbox).toEqual(outbox);
     });
 
-    test('[STORE2] a batch written twice is one batch; two batches of a fork are two', async () => {
+    test('[DISK2] a batch written twice is one batch; two batches of a fork are two', async () => {
       const { first } = await openBoth();
       await first.commit({ batches: [batchOf(alice, 1), batchOf(alice, 1)], durability: 'relaxed' });
       await first.commit({ batches: [batchOf(alice, 1), batchOf(alice, 1, 'd')], durability: 'relaxed' });
       expect((await first.load()).batches.map(batch => batch.batchId[0])).toEqual(['c', 'd']);
     });
 
-    test('[STORE3] a settled row leaves the outbox, others stay', async () => {
+    test('[DISK3] a settled row leaves the outbox, others stay', async () => {
       const { first } = await openBoth();
       const rows = [1, 2, 3].map(sequence => ({ replicaId: alice, sequence }));
       await first.commit({ outbox: rows, durability: 'strict' });
@@ -80,7 +80,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       expect((await first.load()).outbox).toEqual(rows.slice(2));
     });
 
-    test('[STORE4] a view into a larger buffer is stored as its own bytes only', async () => {
+    test('[DISK4] a view into a larger buffer is stored as its own bytes only', async () => {
       const { first } = await openBoth();
       const whole = new Uint8Array(1000).fill(7);
       await first.commit({
@@ -90,7 +90,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       expect([...((await first.load()).batches[0]?.bytes ?? [])]).toEqual([7, 7, 7, 7]);
     });
 
-    test('[STORE5] a closed store refuses and does not throw', async () => {
+    test('[DISK5] a closed store refuses and does not throw', async () => {
       const { first } = await openBoth();
       first.close();
       expect(await first.commit({ batches: [batchOf(alice, 0)], durability: 'strict' })).toMatchObject({
@@ -99,14 +99,14 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       });
     });
 
-    test('[STORE6] what one tab committed, another tab of the device loads', async () => {
+    test('[DISK6] what one tab committed, another tab of the device loads', async () => {
       const { first, second } = await openBoth();
       await first.commit({ batches: [batchOf(alice, 0)], durability: 'strict' });
       await second.commit({ batches: [batchOf(bob, 0)], durability: 'strict' });
       expect((await first.load()).batches.length).toBe(2);
     });
 
-    test('[STORE8] a value with a flipped bit, cut or under another key is reported as damaged and not loaded', async () => {
+    test('[DISK8] a value with a flipped bit, cut or under another key is reported as damaged and not loaded', async () => {
       const { first, values } = await openBoth();
       const batches = [0, 1, 2, 3].map(sequence => batchOf(alice, sequence));
       const head = { replicaId: alice, sequence: 3, batchId: batchOf(alice, 3).batchId };
@@ -141,7 +141,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
     const positions = (batches: readonly StoredBatch[]) =>
       batches.map(({ replicaId, sequence, batchId }) => [replicaId, sequence, batchId[0]]);
 
-    test('[STORE15] resuming loads the last snapshot and the batches after it', async () => {
+    test('[DISK15] resuming loads the last snapshot and the batches after it', async () => {
       const { first, second } = await openBoth();
       const batches = [0, 1, 2, 3].map(sequence => batchOf(alice, sequence));
       const carol = 'c'.repeat(32) as ReplicaId;
@@ -172,7 +172,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       expect([whole.batches.length, whole.snapshot]).toEqual([7, undefined]);
     });
 
-    test('[STORE15] resuming loads at least the first outbox row of each log', async () => {
+    test('[DISK15] resuming loads at least the first outbox row of each log', async () => {
       const { first } = await openBoth();
       const rows = [alice, bob].flatMap(replicaId => [3, 4, 300].map(sequence => ({ replicaId, sequence })));
       await first.commit({ outbox: rows, durability: 'strict' });
@@ -181,7 +181,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       for (const replicaId of [alice, bob]) expect(outbox).toContainEqual({ replicaId, sequence: 3 });
     });
 
-    test('[STORE16] without a snapshot, or with a damaged one, resuming loads everything', async () => {
+    test('[DISK16] without a snapshot, or with a damaged one, resuming loads everything', async () => {
       const { first, values } = await openBoth();
       const batches = [0, 1, 2].map(sequence => batchOf(alice, sequence));
       await first.commit({ batches, snapshot: snapshotOf(1, [alice, 3]), durability: 'strict' });
@@ -197,7 +197,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       expect([without.batches.length, without.snapshot, without.damaged]).toEqual([3, undefined, []]);
     });
 
-    test('[STORE9] a scrub goes through everything, a few records at a time, and finds what is damaged', async () => {
+    test('[DISK9] a scrub goes through everything, a few records at a time, and finds what is damaged', async () => {
       const { first, values } = await openBoth();
       const batches = [alice, bob].flatMap(replicaId => [0, 1, 2, 300].map(n => batchOf(replicaId, n)));
       const head = { replicaId: bob, sequence: 300, batchId: batchOf(bob, 300).batchId };
@@ -231,13 +231,13 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       ]);
     });
 
-    test('[STORE9] a closed store is not scrubbed', async () => {
+    test('[DISK9] a closed store is not scrubbed', async () => {
       const { first } = await openBoth();
       first.close();
       expect(await first.scrub(undefined, 10)).toEqual({ ok: false, reason: 'closed' });
     });
 
-    test('[STORE8] what is damaged is whole again once it is written again', async () => {
+    test('[DISK8] what is damaged is whole again once it is written again', async () => {
       const { first, values } = await openBoth();
       await first.commit({ batches: [batchOf(alice, 0)], durability: 'strict' });
       await values.write('batch', [[0, new Uint8Array([1, 2, 3])]]);
@@ -248,7 +248,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
       expect(damaged).toEqual([]);
     });
 
-    test('[STORE15] Raft’s records are loaded by key, overwritten, deleted, and reported when damaged', async () => {
+    test('[DISK15] Raft’s records are loaded by key, overwritten, deleted, and reported when damaged', async () => {
       const { first, values } = await openBoth();
       const row = (n: number, ...bytes: number[]) => ({
         key: Uint8Array.of(0, n),
@@ -270,7 +270,7 @@ export function storeSuite(name: string, open: () => Promise<OpenedStores>): voi
     });
 
     test(
-      '[STORE8] 10,000 flips and cuts of stored values: every one is found, and nothing else is',
+      '[DISK8] 10,000 flips and cuts of stored values: every one is found, and nothing else is',
       { tags: 'rest' },
       async () => {
         const { first, values } = await openBoth();

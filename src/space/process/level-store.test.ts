@@ -30,7 +30,7 @@ function batchOf(sequence: number, length = 1000): StoredBatch {
 const sequencesIn = async (store: LevelStore) => (await store.load()).batches.map(({ sequence }) => sequence);
 const upTo = (count: number) => Array.from({ length: count }, (_, n) => n);
 
-test('[STORE7] a reopened database has what was committed', async () => {
+test('[DISK7] a reopened database has what was committed', async () => {
   const folder = freshFolder();
   const before = await LevelStore.open(folder);
   await before.commit({ batches: [batchOf(0)], durability: 'relaxed' });
@@ -40,7 +40,7 @@ test('[STORE7] a reopened database has what was committed', async () => {
   await after.closed();
 });
 
-test('[STORE12] a second process is told that the database is in use', async () => {
+test('[DISK12] a second process is told that the database is in use', async () => {
   const folder = freshFolder();
   const store = await LevelStore.open(folder);
   await expect(LevelStore.open(folder)).rejects.toThrow(expect.objectContaining({ name: 'StoreBusy' }));
@@ -49,7 +49,7 @@ test('[STORE12] a second process is told that the database is in use', async () 
 });
 
 test(
-  '[STORE13] damaged files of the database: what is read is right, the rest is gone and the store goes on',
+  '[DISK13] damaged files of the database: what is read is right, the rest is gone and the store goes on',
   { tags: 'rest' },
   async () => {
     const random = new SeededRandom(1);
@@ -91,7 +91,7 @@ test(
 );
 
 test(
-  '[STORE14] a disk that is full: nothing acknowledged is lost, and it goes on when there is room',
+  '[DISK14] a disk that is full: nothing acknowledged is lost, and it goes on when there is room',
   { tags: 'rest' },
   async context => {
     const disk = smallDisk(join(root, 'disk'), 4);

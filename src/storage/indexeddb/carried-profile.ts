@@ -1,4 +1,4 @@
-/** Holds a name and colour that the database refused in local storage, for the next page (STORE17). */
+/** Holds a name and colour that the database refused in local storage, for the next page (DISK17). */
 import type { StoredProfile } from './profile-store.ts';
 
 const key = 'peerloom/carried/profile';

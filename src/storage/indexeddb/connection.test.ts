@@ -29,7 +29,7 @@ const withLog = (spaceId: SpaceId) =>
     return store;
   });
 
-test('[STORE17] the stores of profile, meetings and files reconnect', async () => {
+test('[DISK17] the stores of profile, meetings and files reconnect', async () => {
   const spaceId = freshSpace();
   const [profiles, met, files] = await disconnected(() =>
     Promise.all([ProfileStore.open(), SeenStore.open(spaceId), IndexedDbFileStore.open(spaceId)]),
@@ -44,14 +44,14 @@ test('[STORE17] the stores of profile, meetings and files reconnect', async () =
   await files.close();
 });
 
-test.each([1, 2])('[STORE17] a log that ends at 1 takes batch %i after reconnecting', async sequence => {
+test.each([1, 2])('[DISK17] a log that ends at 1 takes batch %i after reconnecting', async sequence => {
   const store = await withLog(freshSpace());
   expect(await store.commit(headAt(sequence))).toEqual({ ok: true });
   expect((await store.load()).heads).toEqual(headAt(sequence).heads);
   store.close();
 });
 
-test('[STORE17] a log that another tab has continued meanwhile is not overwritten', async () => {
+test('[DISK17] a log that another tab has continued meanwhile is not overwritten', async () => {
   const spaceId = freshSpace();
   const [store, other] = [await withLog(spaceId), await IndexedDbStore.open(spaceId)];
   await other.commit(headAt(2, 'f'));
@@ -60,7 +60,7 @@ test('[STORE17] a log that another tab has continued meanwhile is not overwritte
   other.close();
 });
 
-test('[STORE17] a database that is gone is not made again, and a newer one is left alone', async () => {
+test('[DISK17] a database that is gone is not made again, and a newer one is left alone', async () => {
   const [gone, newer] = [freshSpace(), freshSpace()];
   const stores = [await withLog(gone), await withLog(newer)];
   await deleteDB(databaseNameOf(gone));
@@ -72,7 +72,7 @@ test('[STORE17] a database that is gone is not made again, and a newer one is le
   expect((await indexedDB.databases()).map(({ name }) => name)).not.toContain(databaseNameOf(gone));
 });
 
-test('[STORE17] while no connection can be made commits say so, and the next one tries again', async () => {
+test('[DISK17] while no connection can be made commits say so, and the next one tries again', async () => {
   const store = await withLog(freshSpace());
   vi.spyOn(indexedDB, 'open').mockImplementationOnce(() => {
     throw new DOMException('Connection to Indexed Database server lost.', 'UnknownError');
@@ -82,7 +82,7 @@ test('[STORE17] while no connection can be made commits say so, and the next one
   store.close();
 });
 
-test('[STORE17] several commits whose shared answer was lost can be tried again one by one', async () => {
+test('[DISK17] several commits whose shared answer was lost can be tried again one by one', async () => {
   const spaceId = freshSpace();
   const opened = vi.spyOn(indexedDB, 'open');
   const store = await IndexedDbStore.open(spaceId);

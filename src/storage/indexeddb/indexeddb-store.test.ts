@@ -35,7 +35,7 @@ storeSuite('IndexedDbStore', async () => {
   return { first, second, values: valuesOf(await openDB(databaseNameOf(spaceId))) };
 });
 
-test('[STORE7] a reopened database has what was committed', async () => {
+test('[DISK7] a reopened database has what was committed', async () => {
   const spaceId = freshSpace();
   const before = await IndexedDbStore.open(spaceId);
   const outbox = [{ replicaId: 'a'.repeat(32) as ReplicaId, sequence: 1 }];
@@ -64,7 +64,7 @@ async function oldDatabase(spaceId: SpaceId): Promise<IDBPDatabase> {
   return database;
 }
 
-test('[STORE10] a database of version 1 is taken over whole, under checksums', async () => {
+test('[DISK10] a database of version 1 is taken over whole, under checksums', async () => {
   const spaceId = freshSpace();
   (await oldDatabase(spaceId)).close();
   const store = await IndexedDbStore.open(spaceId);
@@ -79,7 +79,7 @@ test('[STORE10] a database of version 1 is taken over whole, under checksums', a
   store.close();
 });
 
-test('[STORE11] an upgrade that an older tab blocks is reported, and continues once that tab lets go', async () => {
+test('[DISK11] an upgrade that an older tab blocks is reported, and continues once that tab lets go', async () => {
   const spaceId = freshSpace();
   const older = await oldDatabase(spaceId);
   let blocked = 0;
@@ -91,7 +91,7 @@ test('[STORE11] an upgrade that an older tab blocks is reported, and continues o
   store.close();
 });
 
-test('[STORE11] a newer tab takes the database over: this one says that it is closed, and nothing is lost', async () => {
+test('[DISK11] a newer tab takes the database over: this one says that it is closed, and nothing is lost', async () => {
   const spaceId = freshSpace();
   const store = await IndexedDbStore.open(spaceId);
   await store.commit({ outbox: [{ replicaId: alice, sequence: 1 }], durability: 'strict' });

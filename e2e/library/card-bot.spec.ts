@@ -92,7 +92,7 @@ test('the bot and a person change one board at the same time, and a script expor
   const file = readdirSync(join(cwd, 'out')).find(name => /^Jobs .*csv$/.test(name)) ?? 'no CSV';
   const cardsIn = (text: string) => text.match(/(?:Ana|Bot) \d/g);
   expect(cardsIn(readFileSync(join(cwd, 'out', file), 'utf8'))).toEqual(
-    cardsIn((await toDo.locator('.card').allInnerTexts()).join()),
+    cardsIn((await toDo.locator('.card').allTextContents()).join()),
   );
   expect(ana.errors).toEqual([]);
 });

@@ -21,6 +21,7 @@ const releases = [
   { commit: 'a7ae960a', origin: 'http://localhost:18193' },
   { commit: 'faf9f73f', origin: 'http://localhost:18194' },
   { commit: '755f7a18', origin: 'http://localhost:18195' },
+  { commit: 'ff654d2c', origin: 'http://localhost:18196' },
 ];
 
 /** The `expected.json` of 5d9ce444. */

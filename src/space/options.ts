@@ -9,7 +9,7 @@ export interface SpaceOptions {
   readonly link?: string | undefined;
   /**
    * Addresses of signaling servers, such as `wss://loom.example.org/signal`. Without any, the space
-   * connects to nobody. `serversOf(link)` returns those that a link names.
+   * reaches only the other tabs of its browser. `serversOf(link)` returns those that a link names.
    */
   readonly signaling?: readonly string[] | undefined;
   /** The address of your own app, at which `space.link` then points. */

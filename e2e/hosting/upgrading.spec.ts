@@ -80,13 +80,17 @@ test('the guests’ page says so if its script does not load', async ({ page, se
 test.describe('the service workers', () => {
   test.use({ serviceWorkers: 'allow' });
 
-  /** Resolves with the worker's final state. */
+  /**
+   * Resolves with the new worker's final state. It waits for a takeover to end: Chromium can leave a navigation
+   * unanswered that begins while the workers change.
+   */
   const update = (page: Page): Promise<string> =>
     page.evaluate(async () => {
-      const { installing } = await (await navigator.serviceWorker.ready).update();
-      if (installing === null) return 'not found';
-      await new Promise(resolve => installing.addEventListener('statechange', resolve));
-      return installing.state;
+      const { installing, waiting, active } = await (await navigator.serviceWorker.ready).update();
+      const newest = installing ?? waiting ?? active!;
+      while (!['activated', 'redundant'].includes(newest.state))
+        await new Promise(resolve => newest.addEventListener('statechange', resolve, { once: true }));
+      return newest.state;
     });
   const runningScript = (page: Page) => page.locator('script[src]').first().getAttribute('src');
 

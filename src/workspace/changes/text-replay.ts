@@ -109,6 +109,8 @@ function takeInsertion(character: Character, text: string, origin: Origin): void
     return;
   }
   character.isUndone ||= isFirst;
+  // Bringing back a character that stays anyway adds nothing. It must not look newer than its neighbours.
+  if (character.isWanted && !character.isUndone) return;
   if (character.addedAt < 0 || origin.role === 'requested') character.addedAt = origin.time;
   character.addedBy = new Set(character.addedBy).add(origin.author);
 }

@@ -150,6 +150,18 @@ for (const [suffix, numRuns, tags] of runs)
       ),
   );
 
+test('[WHO12] text that its deleter has brought back is nobody’s reaction, and keeps its place', () => {
+  const page = new Page('one two three four');
+  page.edit('Kim', text => text.replace(8, 14, ''));
+  page.edit('Kim', text => {
+    text.replace(4, 12, 'x');
+    text.revert('undo', edit => edit);
+  });
+  expect(page.text).toBe('one two four');
+  page.undo('Kim');
+  expect(page.text).toBe('one two three four');
+});
+
 test.for([
   ['a big dog', 'big ', 'a', ' small', 'a small dog'],
   ['a big dog', ' big', 'a ', 'small ', 'a small dog'],

@@ -67,3 +67,10 @@ test(
     expect(await added()).toEqual(['Run 2038-04-25 09:00', 'Run 2038-04-26 09:00']);
   },
 );
+
+test('the answer is there before the next key can reach the field behind the dialog', async () => {
+  const answered = askDates({ lines: ['Grill 3 April 2038 18:00-20:00'] });
+  await expect.element(add).toBeEnabled();
+  (add.element() as HTMLElement).click();
+  expect(await Promise.race([answered, Promise.resolve('later')])).toHaveProperty('dates');
+});

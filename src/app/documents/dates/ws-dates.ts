@@ -79,7 +79,6 @@ class WsDates extends LitElement {
   ambiguous: OpenOrder | undefined;
   @query('dialog') private dialog!: HTMLDialogElement;
   @query('[type=file]') private fileInput!: HTMLInputElement;
-  #answer: DatesAnswer;
   #hasTickedWeekday = false;
 
   protected override firstUpdated(): void {
@@ -190,9 +189,10 @@ class WsDates extends LitElement {
     };
   }
 
+  /** Answers at once. The `close` event comes later, when the person may already be typing the next date. */
   #close(answer: DatesAnswer): void {
-    this.#answer = answer;
     this.dialog.close();
+    this.answered(answer);
   }
   #set(change: Partial<Form>): void {
     const { weekdays, firstDay } = this.form;
@@ -376,7 +376,7 @@ class WsDates extends LitElement {
       event.preventDefault();
       if (count > 0) this.#close({ dates, places });
     };
-    return html`<dialog aria-labelledby="title" @close=${() => this.answered(this.#answer)}>
+    return html`<dialog aria-labelledby="title" @close=${() => this.answered(undefined)}>
       <h2 id="title">${strings.title}</h2>
       <form @submit=${submit}>
         ${this.#orderQuestion()}

@@ -63,3 +63,46 @@ test.each(['through', 'connected'] as const)(
     expect(reports).toEqual([false, true]);
   },
 );
+
+/** Each begins with Ana and Bo linked, and ends with Ana offline and Bo’s first letter on both. */
+const beginnings: Record<
+  string,
+  (note: (type: 'offline' | 'together') => void, boTypes: () => void) => void
+> = {
+  'a batch was still being verified at the switch': (note, boTypes) => {
+    note('offline');
+    boTypes();
+  },
+  'the peer had joined just before, and was not level yet': (note, boTypes) => {
+    note('offline');
+    note('together');
+    boTypes();
+    note('offline');
+  },
+};
+test.each(Object.entries(beginnings))('a merge is reported although %s', (_name, begin) => {
+  const line = new Line(5);
+  const [ana, bo] = line.ends;
+  const watch = new MergeWatch(ana.replica);
+  const pill = { type: 'together', holding: 2, known: 2, keeping: false, signaling: 'connected' } as const;
+  const together = (atMs: number, behind: number) =>
+    watch.note({ pill, peers: [{ ...peer(1), ahead: 0, behind }] }, atMs, atMs);
+  const meet = (length: number): void => {
+    line.connect();
+    line.roundTripsUntil(() => line.ends.every(end => end.text().length === length));
+    line.disconnect();
+  };
+  begin(
+    type =>
+      type === 'together' ? together(0, 1) : watch.note({ pill: { type, changes: 0 }, peers: [] }, 0, 0),
+    () => {
+      bo.type('a');
+      meet(1);
+    },
+  );
+  ana.type('b');
+  bo.type('c');
+  meet(3);
+  expect([together(20_000, 0), together(22_000, 0)]).toEqual([false, true]);
+  expect(watch.merge?.lanes).toMatchObject({ mine: { length: 1 }, theirs: { length: 1 } });
+});

@@ -23,17 +23,24 @@ export interface WatchedMerge {
   readonly joinedMs: number;
 }
 
+interface Partition {
+  readonly wallMs: number;
+  /**
+   * The log index of this tab's first edit in it, or else how far the log has been searched for one. What came
+   * before that edit is not concurrent with it, although a batch that was under way arrives after the switch.
+   */
+  fork: number;
+  hasWritten: boolean;
+}
+
 export class MergeWatch {
   /** The last merge in which both sides wrote. */
   merge: WatchedMerge | undefined;
   readonly #replica: Pick<Replica, 'replicaId' | 'delivered' | 'readFurther'>;
-  #partition: { readonly fork: number; readonly wallMs: number } | undefined;
+  #partition: Partition | undefined;
   #back: { readonly sinceMs: number; readonly wallMs: number } | undefined;
   /** Since `#partition`, a peer has had exactly what this tab had. */
   #wasLevel = false;
-
-  /** How much of the log has been scanned, and the log index of this tab's last edit in it. */
-  #own = { read: 0, place: -1 };
   #grown = { count: 0, atMs: 0 };
 
   constructor(replica: Pick<Replica, 'replicaId' | 'delivered' | 'readFurther'>) {
@@ -50,23 +57,21 @@ export class MergeWatch {
     const { delivered } = this.#replica;
     if (this.#back === undefined) this.#findOwnEdit();
     if (pill.type === 'offline' || pill.type === 'alone') {
-      // A short reconnection also ends the disconnection before it, if it delivered everything and there was
-      // nothing to merge.
-      if (this.#wasLevel && this.#divergence() === undefined) this.#partition = undefined;
+      // A short reconnection also ends the disconnection before it, if that had nothing to merge.
+      if (this.#back !== undefined && this.#hadNothingToMerge()) this.#partition = undefined;
       this.#wasLevel = false;
-      this.#partition ??= { fork: delivered.length, wallMs };
+      this.#partition ??= { fork: delivered.length, hasWritten: false, wallMs };
       this.#back = undefined;
       return false;
     }
     if (pill.type !== 'together' || this.#partition === undefined) return false;
-    const { fork, wallMs: partitionedMs } = this.#partition;
+    const { fork, hasWritten, wallMs: partitionedMs } = this.#partition;
     this.#wasLevel ||= peers.some(
       ({ state, ahead, behind }) => state === 'connected' && ahead + behind === 0,
     );
     this.#back ??= { sinceMs: nowMs, wallMs };
     if (delivered.length !== this.#grown.count) this.#grown = { count: delivered.length, atMs: nowMs };
     const backMs = nowMs - this.#back.sinceMs;
-    const hasWritten = this.#own.place >= fork;
     // A peer counts as present before its link carries anything. Until it acknowledges our edits, what we know
     // of its clock is from before the partition.
     const isSettled =
@@ -89,15 +94,19 @@ export class MergeWatch {
 
   #findOwnEdit(): void {
     const { delivered, replicaId } = this.#replica;
-    for (
-      let logIndex = Math.max(this.#own.read, delivered.heldFrom ?? 0);
-      logIndex < delivered.length;
-      logIndex++
-    ) {
-      const batch = delivered.at(logIndex);
-      if (batch?.replicaId === replicaId && batch.body.type === 'operations') this.#own.place = logIndex;
+    const partition = this.#partition;
+    if (partition?.hasWritten !== false) return;
+    partition.fork = Math.max(partition.fork, delivered.heldFrom ?? 0);
+    while (partition.fork < delivered.length) {
+      const batch = delivered.at(partition.fork);
+      partition.hasWritten = batch?.replicaId === replicaId && batch.body.type === 'operations';
+      if (partition.hasWritten) return;
+      partition.fork += 1;
     }
-    this.#own.read = delivered.length;
+  }
+
+  #hadNothingToMerge(): boolean {
+    return this.#partition?.hasWritten === false || (this.#wasLevel && this.#divergence() === undefined);
   }
 
   /** Undefined unless both sides have written since they were partitioned. */

@@ -123,7 +123,7 @@ test('a delay set on one link is on that link’s round trip, and stays when its
   const { bo, anas } = await threeViews(server, browser);
   const roundTrip = async (name: string) => {
     const said = (await anas.link(name).locator('.round-trip').textContent()) ?? '';
-    return Number.parseFloat(said) * (said.endsWith(' ms') ? 1 : 1000);
+    return Number.parseFloat(said) * (said.includes('ms') ? 1 : 1000);
   };
   await anas.region.getByRole('combobox', { name: 'Delay to and from Bo' }).selectOption('1 s');
   // Smoothed, an eighth with each heartbeat; without the delay it would never be there.

@@ -215,6 +215,7 @@ test(
     await peer.says('A file on this disk is damaged.');
     expect((await peer.vitals('/healthz')).status).toBe(503);
     await writer.page.context().close();
+    await ana.switchNetwork(true);
     // A visit to the settings is enough.
     await ana.page.reload();
     await expect.poll(() => existsSync(path)).toBe(false);

@@ -172,8 +172,9 @@ for (const [how, moves] of [
         office.passUdp();
         if (moves) office.move();
         await expect.poll(write, { intervals: [20], timeout: 120_000 }).toBe('direct,direct');
-        // The sockets of the relay are closed, and the server carries nothing more.
-        await expect.poll(() => metric(server, 'sockets')).toBe(2);
+        // The sockets of the relay are closed, and the server carries nothing more. It drops a socket of the old
+        // address only after unanswered pings, which takes up to a minute.
+        await expect.poll(() => metric(server, 'sockets'), { timeout: 120_000 }).toBe(2);
         const frames = await metric(server, 'frames_total');
         await write();
         await allEqual([ana, bo], written);

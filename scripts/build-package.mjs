@@ -216,7 +216,6 @@ const isPacked =
 function forgetNpmOptions() {
   for (const name of ['global', 'prefix', 'local_prefix', 'omit', 'dry_run'])
     delete process.env[`npm_config_${name}`];
-  process.env['npm_config_include'] = 'dev';
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {

@@ -31,11 +31,12 @@ export async function ensureInstalled(root = ROOT) {
   // A folder's tools are also installed during `npm pack`, whose standard output is the file's name.
   const progress = root === ROOT ? process.stdout : process.stderr;
   progress.write('Installing packages (once; about half a minute) …\n');
-  const quietly = ['--ignore-scripts', '--no-audit', '--no-fund'];
-  let { ok, output } = await runNpm(['ci', ...quietly], root);
+  // npm omits development dependencies if NODE_ENV is production, which Vite sets in any process that builds.
+  const flags = ['--include=dev', '--ignore-scripts', '--no-audit', '--no-fund'];
+  let { ok, output } = await runNpm(['ci', ...flags], root);
   if (!ok && INCOMPLETE_LOCK.test(output)) {
     progress.write('The lockfile lacks builds for other systems: installing its versions without them …\n');
-    ({ ok, output } = await runNpm(['install', '--no-save', ...quietly], root));
+    ({ ok, output } = await runNpm(['install', '--no-save', ...flags], root));
   }
   if (!ok) throw new Error(`The installation failed. npm says:\n\n${problemsIn(output)}`);
 }

@@ -290,9 +290,10 @@ class Swarm {
 
   #reportProgress(): void {
     const leader = this.#monitor.latestLeader;
+    const batches = this.#monitor.distances.at(-1)?.batches ?? 0;
     const parts = [
       `${String(this.#operations.length)} of ${String(this.#schedule.steps.length)} operations`,
-      `copies ${String(this.#monitor.distances.at(-1)?.batches ?? 0)} batches apart`,
+      `copies ${String(batches)} ${batches === 1 ? 'batch' : 'batches'} apart`,
       leader === undefined
         ? 'no leader yet'
         : `last leader ${nameOf(leader.peer)}, term ${String(leader.term)}`,

@@ -4,9 +4,11 @@ import { addPiece, decodeShared } from '../../../replica/history/shared-checkpoi
 import { interruptions, lies, runArrival, type Arrival } from '../../../sim/year/checkpoints.ts';
 import { VirtualDevice } from '../../../sim/year/device.ts';
 import { nobleCrypto } from '../../../base/crypto.ts';
+import type { BatchId } from '../../../base/ids.ts';
 import { copyLog } from '../../backup/copy-log.ts';
 import { until } from '../../until.ts';
 import { reopen, Scene } from '../scene.testing.ts';
+import { UnverifiedHistory } from './unverified-history.ts';
 
 const plain: Arrival = { seed: '1', byMailbox: false, past: 'nothing', lie: 'none', interruption: 'none' };
 const arrive = async (plan: Partial<Arrival>) =>
@@ -82,38 +84,72 @@ story(
   },
 );
 
+/** The guest receives Ana's certificate, then her checkpoint, writes, and gets no history. Returns its text. */
+async function writeOnEarlyCertificate(scene: Scene, guest: VirtualDevice): Promise<string> {
+  const { ana } = scene;
+  const history = await ana.runtime.history();
+  const pieces = await history.share();
+  const certificate = (await history.readSome([0]))[0]!;
+  vi.spyOn(history, 'share').mockImplementation(() => scene.settle(1000).then(() => pieces));
+  vi.spyOn(ana.store, 'readPacks').mockRejectedValue(new DOMException('EIO', 'UnknownError'));
+  const { replica } = await guest.open();
+  await scene.settle(100);
+  replica.historyPort.admit(certificate, certificate.replicaId);
+  await scene.settle(400);
+  // So its edit depends on Ana's certificate, which the checkpoint covers and does not name.
+  expect(replica.clock.get(certificate.replicaId)).toBe(1);
+  guest.append('b');
+  await scene.settle(2000);
+  const text = guest.page.text();
+  expect([text.length, replica.verification.type]).toEqual([typed.length + 1, 'promised']);
+  return text;
+}
+
+async function expectVerifiedAfterHealing(scene: Scene, guest: VirtualDevice): Promise<void> {
+  vi.restoreAllMocks();
+  scene.isolate();
+  await scene.settle(30_000);
+  expect(scene.ana.page.text()).toContain('b');
+  expect([guest.page.text(), guest.runtime.replica.verification.type]).toEqual([
+    scene.ana.page.text(),
+    'verified',
+  ]);
+}
+
 story(
   '[START1] a new device that wrote before the checkpoint arrived still has the page after a reload, without peers',
   [],
   async (scene, guest) => {
-    const { ana } = scene;
-    const history = await ana.runtime.history();
-    const pieces = await history.share();
-    const certificate = (await history.readSome([0]))[0]!;
-    vi.spyOn(history, 'share').mockImplementation(() => scene.settle(1000).then(() => pieces));
-    vi.spyOn(ana.store, 'readPacks').mockRejectedValue(new DOMException('EIO', 'UnknownError'));
-    const { replica } = await guest.open();
-    await scene.settle(100);
-    replica.historyPort.admit(certificate, certificate.replicaId);
-    await scene.settle(400);
-    // So its edit depends on Ana's certificate, which the checkpoint covers and does not name.
-    expect(replica.clock.get(certificate.replicaId)).toBe(1);
-    guest.append('b');
-    await scene.settle(2000);
-    const text = guest.page.text();
-    expect([text.length, replica.verification.type]).toEqual([typed.length + 1, 'promised']);
-
+    const text = await writeOnEarlyCertificate(scene, guest);
     scene.isolate('Ana', 'Bo');
     await reopen(guest);
     expect([guest.page.text(), guest.runtime.replica.verification.type]).toEqual([text, 'promised']);
-    vi.restoreAllMocks();
-    scene.isolate();
-    await scene.settle(30_000);
-    expect(ana.page.text()).toContain('b');
-    expect([guest.page.text(), guest.runtime.replica.verification.type]).toEqual([
-      ana.page.text(),
-      'verified',
-    ]);
+    const { replica } = guest.runtime;
+    await expectVerifiedAfterHealing(scene, guest);
+    expect(Object.fromEntries(replica.refusals.entries())).not.toHaveProperty('checkpoint: other-history');
+  },
+);
+
+story(
+  '[START3] a new device drops a checkpoint that contradicts a batch on its disk, and keeps its own words',
+  ['rest'],
+  async (scene, guest) => {
+    await writeOnEarlyCertificate(scene, guest);
+    scene.isolate('Ana', 'Bo');
+    await guest.runtime.close();
+    // As if the device had received Ana's second batch from another branch of her log.
+    const { replicaId } = scene.ana.runtime.replica;
+    const { assume } = UnverifiedHistory.prototype;
+    vi.spyOn(UnverifiedHistory.prototype, 'assume').mockImplementation(function (
+      this: UnverifiedHistory,
+      stored,
+    ) {
+      assume.call(this, [...stored, { replicaId, sequence: 1, batchId: 'ab'.repeat(32) as BatchId }]);
+    });
+    const { replica } = await guest.open();
+    expect(replica.verification.type).toBe('promised');
+    await expectVerifiedAfterHealing(scene, guest);
+    expect(Object.fromEntries(replica.refusals.entries())).toMatchObject({ 'checkpoint: other-history': 1 });
   },
 );
 

@@ -27,7 +27,7 @@ for (const [name, look] of Object.entries(screens))
     await expect(yoko.page.getByRole('region', { name: 'Getting started' })).toBeVisible();
     await shot(yoko, `empty-${name}`);
     await yoko.page.getByRole('button', { name: 'Share' }).click();
-    await expect(yoko.page.getByText('Trouble connecting?')).toBeVisible();
+    await expect(yoko.page.getByRole('button', { name: 'Copy link' })).toBeVisible();
     await shot(yoko, `share-unnamed-${name}`);
   });
 
@@ -58,7 +58,7 @@ test('twelve people, in each window', async ({ browser, server }) => {
     .fill('The very long weekend at the harbour of Saint-Germain-en-Laye');
   await expect(page.getByRole('region', { name: 'People' }).getByRole('listitem')).toHaveCount(12);
   await last.page.context().close();
-  await expect(page.getByText(/^(?:Offline|Last seen today)/).first()).toBeVisible();
+  await expect(page.getByText(/^\s*(?:Offline|Last seen today)/).first()).toBeVisible();
   for (const [name, { viewport }] of Object.entries(screens)) {
     await page.setViewportSize(viewport);
     await shot(yoko, `twelve-${name}`);

@@ -32,7 +32,9 @@ test('a stalled step of joining gives the reason and advice', () => {
   const failed = (now: ReturnType<typeof status>, waitedMs = 0) =>
     joiningSteps(now, () => undefined, 0, waitedMs).find(({ state }) => state === 'failed');
   expect(failed(status({ type: 'offline', changes: 0 }))?.help).toContain('back online');
-  expect(failed(status(onlyHere, { signaling: 'unreachable' }))?.help).toContain('Trouble connecting?');
+  expect(failed(status(onlyHere, { signaling: 'unreachable' }))?.help).toContain(
+    'Share, Options, Trouble connecting?',
+  );
   expect(failed(status(onlyHere), nobodyAfterMs)?.help).toContain('to open it');
   expect(failed(status(onlyHere), nobodyAfterMs - 1)).toBeUndefined();
 });

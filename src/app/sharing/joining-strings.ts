@@ -46,7 +46,7 @@ export function joiningSteps(
               title: t('joining.serverCantBe', 'The server can’t be reached'),
               help: t(
                 'joining.peerloomKeepsTrying',
-                'Peerloom keeps trying. The person who invited you can let you in without it: Share, Trouble connecting?',
+                'Peerloom keeps trying. The person who invited you can let you in without it: Share, Options, Trouble connecting?',
               ),
             }
           : { key: 'server', state: 'now', title: t('joining.connectingServer', 'Connecting to the server') },

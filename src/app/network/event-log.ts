@@ -6,7 +6,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import type { TraceEvent } from '../../base/trace.ts';
 import { repairStepOf, type RepairStep } from '../../recording/repair-step.ts';
 import { nameOf } from '../../ui/names.ts';
-import type { NetworkSession } from '../session/network-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 import { eventStrings as strings } from './event-strings.ts';
 import type { NetworkEvent, RaftRow } from './observation.ts';
 
@@ -15,6 +15,8 @@ const eventsMax = 100;
 const repeatsWithinMs = 2000;
 
 type Told = Omit<NetworkEvent, 'atMs'>;
+
+type EventSession = Pick<SpaceSession, 'network' | 'writerOf'>;
 
 export interface Moment {
   readonly self: ReplicaId;
@@ -26,7 +28,7 @@ export interface Moment {
 }
 
 export class EventLog {
-  readonly #network: Pick<NetworkSession, 'lastMinute'>;
+  readonly #session: EventSession;
   /** A member that has left keeps its name here. */
   readonly #labels = new Map<ReplicaId, string>();
   readonly #memberStates = new Map<ReplicaId, string>();
@@ -36,14 +38,14 @@ export class EventLog {
   #before: Moment | undefined;
   #announcedTerm = 0;
 
-  constructor(network: Pick<NetworkSession, 'lastMinute'>) {
-    this.#network = network;
+  constructor(session: EventSession) {
+    this.#session = session;
   }
 
   /** Oldest first. */
   read(moment: Moment, nowMs: number): readonly NetworkEvent[] {
     for (const [id, label] of moment.labels) this.#labels.set(id, label);
-    const { traced, passed, ends } = this.#network.lastMinute();
+    const { traced, passed, ends } = this.#session.network.lastMinute();
     const sinceMs = this.#readUntilMs;
     const found: NetworkEvent[] = [];
     const add = (atMs: number, told: Told | undefined): void => {
@@ -64,7 +66,12 @@ export class EventLog {
   }
 
   #labelOf(id: ReplicaId | undefined): string {
-    return (id && this.#labels.get(id)) ?? nameOf('');
+    if (id === undefined) return nameOf('');
+    const label = this.#labels.get(id);
+    if (label !== undefined) return label;
+    // It left before the first look. `writerOf` takes a replica of an unknown device for our own.
+    const { profile, self } = this.#session.writerOf(id);
+    return nameOf(self ? '' : profile.name);
   }
 
   #traced(by: string, self: ReplicaId, event: TraceEvent): Told | undefined {

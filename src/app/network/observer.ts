@@ -44,7 +44,7 @@ export class Observer {
 
   constructor(session: SpaceSession) {
     this.#session = session;
-    this.#events = new EventLog(session.network);
+    this.#events = new EventLog(session);
     this.sample = this.#take(undefined);
   }
 

@@ -123,6 +123,42 @@ describe('behaviour', () => {
   });
 });
 
+const memberEvent = (n: number, state: 'alive' | 'left', afterMs = 0) =>
+  ({
+    atMs: performance.now() + afterMs,
+    event: { type: 'member', replicaId: replica(n), state, incarnation: 0 },
+  }) as const;
+
+test('a long list of events leaves its heading whole', async () => {
+  await page.viewport(1280, 800);
+  await open();
+  const heading = view()
+    .getByRole('heading', { name: /^Events/ })
+    .element();
+  const { height } = heading.getBoundingClientRect();
+  const traced = Array.from({ length: 40 }, (_, n) =>
+    memberEvent(1, n % 2 === 0 ? 'alive' : 'left', 3000 * n),
+  );
+  session.network.minute = { ...session.network.minute, traced };
+  session.show(together(), ['Ana', 'Bo']);
+  await expect.poll(() => view().getByText('Gossip: Ana has left').elements().length).toBe(20);
+  expect(heading.getBoundingClientRect().height).toBe(height);
+});
+
+test('events name a member that left before the view was opened', async () => {
+  await open();
+  const writerOf = session.writerOf.bind(session);
+  session.writerOf = id =>
+    id === replica(3) ? { profile: { name: 'Cleo', colour: 4 }, self: false } : writerOf(id);
+  session.network.minute = {
+    ...session.network.minute,
+    traced: [memberEvent(3, 'left'), memberEvent(4, 'alive')],
+  };
+  session.show(together(), ['Ana', 'Bo']);
+  await expect.element(view().getByText('Gossip: Cleo has left')).toBeInTheDocument();
+  await expect.element(view().getByText('Gossip: Someone is alive')).toBeInTheDocument();
+});
+
 test('its upper edge makes it taller, by keyboard and by drag', { tags: 'rest' }, async () => {
   await page.viewport(1024, 700);
   await open();

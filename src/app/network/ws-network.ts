@@ -20,16 +20,14 @@ import { styles } from './ws-network.styles.ts';
 import { wholeListOf } from '../../ui/format.ts';
 import { strings } from './view-strings.ts';
 
-const panes: readonly (readonly [string, Pane])[] = Object.entries<Pane>(all).sort(
-  ([, a], [, b]) => a.order - b.order,
-);
+const panes: readonly Pane[] = Object.values<Pane>(all).sort((a, b) => a.order - b.order);
 
 /** In percent of the window. */
 const [heightMin, heightMax] = [20, 80];
 
 @customElement('ws-network')
 export class WsNetwork extends LitElement {
-  static override styles = [base, hues, tableStyles, styles, ...panes.map(([, pane]) => pane.styles)];
+  static override styles = [base, hues, tableStyles, styles, ...panes.map(pane => pane.styles)];
 
   @property({ attribute: false }) view: SessionView | undefined;
   @property({ attribute: false }) session: SpaceSession | undefined;
@@ -74,10 +72,10 @@ export class WsNetwork extends LitElement {
   }
 
   #column(column: Pane['column'], watched: Watched): TemplateResult {
-    const own = panes.filter(([, pane]) => pane.column === column);
+    const own = panes.filter(pane => pane.column === column);
     const contents = own.map(
-      ([name, { title, note, draw }]) =>
-        html`<h2 class=${name}>${title} <em>${note(watched)}</em></h2>
+      ({ title, note, draw }) =>
+        html`<h2>${title} <em>${note(watched)}</em></h2>
           ${draw(watched)}`,
     );
     // The map and the events are as large as their columns. The others may be longer, and the keyboard can
@@ -87,7 +85,7 @@ export class WsNetwork extends LitElement {
           class="column"
           tabindex="0"
           role="group"
-          aria-label=${wholeListOf(own.map(([, { title }]) => title))}
+          aria-label=${wholeListOf(own.map(({ title }) => title))}
         >
           ${contents}
         </div>`

@@ -24,6 +24,13 @@ test('the playground: a partition, an election and a heal', async ({ browser, se
     await playground.press('Do it for me');
     if (next === '2 of 3') await frame(1500);
     await expect(story).toContainText(next);
+    if (next === '3 of 3')
+      await expect(
+        playground
+          .app('Bo')
+          .getByText(/Requested/)
+          .first(),
+      ).toBeInViewport();
     await frame(3500);
   }
   await sharp(

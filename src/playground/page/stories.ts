@@ -188,7 +188,9 @@ const oneBoat: Story = {
       isDone: () => isElected() && waiting() !== undefined && sideOf(waiting()) !== sideOf(playground.leader),
       run: () => playground.splitOff(leadersMinority(playground)),
     };
-    const [alone, leader] = [waiting(), playground.leader];
+    const { leader } = playground;
+    // The first device made the sheet, and the editing controls push its slots out of a small frame.
+    const alone = playground.running.findLast(device => sideOf(device) === sideOf(waiting()));
     const requestsOn = (device: FramedDevice | undefined, state: Booking['state']): Booking[] =>
       device?.reading?.bookings.filter(one => one.slot === boat && one.state === state) ?? [];
     yield {

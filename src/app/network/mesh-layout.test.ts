@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mapOf, positionsOf, strokeOf } from './mesh-layout.ts';
+import { mapOf, positionsOf, shortenedNote, strokeOf } from './mesh-layout.ts';
 
 test('nodes are inside the map and apart from each other, with this device on the left', () => {
   for (let count = 1; count <= 12; count++) {
@@ -52,4 +52,14 @@ test('a busy link is thicker, to a limit', () => {
   expect(strokeOf(0)).toBe(1.5);
   expect(strokeOf(400)).toBe(2.5);
   expect(strokeOf(1e12)).toBe(6);
+});
+
+test.each([
+  ['leader, term 2', 'leader, term 2'],
+  ['Leader, Amtszeit 2', 'Leader, Amtsze… 2'],
+  ['leader, mandat 1\u202f204', 'leader, ma… 1\u202f204'],
+  ['keine Verbindung, 12 s', 'keine Verbi… 12 s'],
+  ['Verbindung wird aufgebaut', 'Verbindung wird…'],
+])('a note on the map fits, and keeps its number: %s', (note, shown) => {
+  expect(shortenedNote(note)).toBe(shown);
 });

@@ -8,7 +8,15 @@ import type { ReplicaId } from '../../base/ids.ts';
 import type { NetworkSession } from '../session/network-session.ts';
 import { Following } from '../../ui/following.ts';
 import { colourClassOf, initialsOfActor, labelOf } from './actors.ts';
-import { mapOf, positionsOf, strokeOf, type PlacedPeer, type Point } from './mesh-layout.ts';
+import {
+  mapOf,
+  positionsOf,
+  shortened,
+  shortenedNote,
+  strokeOf,
+  type PlacedPeer,
+  type Point,
+} from './mesh-layout.ts';
 import type { Actor } from './observation.ts';
 import { actorStyles } from './tables.styles.ts';
 import { base, hues } from '../../ui/base.styles.ts';
@@ -30,7 +38,6 @@ export interface MeshNode {
 
 /** With more, names would cover each other: each shows under the pointer. */
 const namedMax = 14;
-const notesLettersMax = 17;
 const runMs = 360;
 const runsMax = 24;
 const runLongestMs = 3000;
@@ -118,7 +125,7 @@ export class WsMesh extends LitElement {
       <circle class="disc" r=${radius}/>
       <text class="initials" y="4">${initialsOfActor(actor, initials)}</text>
       <text class="name ${position.name.anchor}" x=${position.name.x} y=${position.name.y}>${name}</text>
-      ${isRing ? nothing : svg`<text class="name note" y=${position.name.y + 12}>${shortened(note, notesLettersMax)}</text>`}
+      ${isRing ? nothing : svg`<text class="name note" y=${position.name.y + 12}>${shortenedNote(note)}</text>`}
     </g>`;
   }
 
@@ -138,16 +145,6 @@ export class WsMesh extends LitElement {
       <g>${this.nodes.map(node => this.#node(node, initials(node.actor.name)))}</g>
     </svg>`;
   }
-}
-
-function shortened(name: string, lettersMax: number): string {
-  const letters = Array.from(name);
-  return letters.length <= lettersMax
-    ? name
-    : `${letters
-        .slice(0, lettersMax - 1)
-        .join('')
-        .trimEnd()}…`;
 }
 
 declare global {

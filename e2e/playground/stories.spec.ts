@@ -71,6 +71,27 @@ test('the five stories, one after another, on five devices @rest', async ({ brow
   await playground.isSound(6);
 });
 
+test('the boat story shows the minority’s waiting request without scrolling @rest', async ({
+  browser,
+  server,
+}) => {
+  const playground = await PlaygroundPage.open(await browser.newContext(wideScreen), server.url);
+  const { story } = playground;
+  await playground.begin('Two people, one boat');
+  await expect(story).toContainText('1 of 3');
+  await playground.press('Do it for me');
+  await expect(story).toContainText('2 of 3');
+  const [, waiting = ''] = /Book the Dinghy on (\w+) and/.exec(await story.innerText()) ?? [];
+  await playground.press('Do it for me');
+  await expect(story).toContainText('3 of 3');
+  await expect(
+    playground
+      .app(waiting)
+      .getByText(/Requested/)
+      .first(),
+  ).toBeInViewport();
+});
+
 test('the story of two people who book one boat runs in Firefox @rest', async ({ server }) => {
   needs('firefox-esr');
   const firefox = await startFirefox();

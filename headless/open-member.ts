@@ -52,7 +52,9 @@ export async function openMember({
   const network = webNetwork({ webRtc: nodePlatform, signalingUrls: [signalingUrl] }, filtered);
   const noFolder = () => Promise.reject(new Error('this member has no folder'));
   const platform = {
-    ...{ ...processPlatform(), device, network, commits: {} },
+    ...processPlatform(),
+    device,
+    network,
     random: new SeededRandom(`member ${String(seed)}`),
     disk: storeDisk(store, device),
     load: { access: () => Promise.resolve(locks), files: noFolder, mailbox: noFolder },

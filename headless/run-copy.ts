@@ -7,6 +7,7 @@ import type { AlwaysOnOptions } from './always-on.ts';
 import { StoreBusy } from '../src/space/process/level-store.ts';
 import { nodeFetch } from '../src/net/node-webrtc/node-fetch.ts';
 import { faultOf, type ServerFault } from '../src/net/webrtc/server-check.ts';
+import { warnOfOtherVersions } from '../src/space/services/versions.ts';
 import { Service, type ServiceEvent } from './service.ts';
 import { plainLine } from '../src/base/plain-line.ts';
 import { errorMessage } from '../src/base/errors.ts';
@@ -47,6 +48,7 @@ export async function runCopy(options: AlwaysOnOptions, log: Log, failed: () => 
   }).catch((error: unknown) => {
     throw new Error(openFailure(error, options.dataDir), { cause: error });
   });
+  warnOfOtherVersions(service.peer.runtime, log.warn);
   const { replica, store, isCopy } = service.peer;
   const { dataDir } = options;
   log.print(

@@ -10,6 +10,7 @@ import type { Log } from './run-copy.ts';
 import type { VaultOptions } from './vault-options.ts';
 import { Vault, VaultRefused, type VaultEvent } from './vault.ts';
 import { metric, serveReports, type Reports } from './vitals.ts';
+import { protocolVersion } from '../src/base/protocol-version.ts';
 import { errorMessage } from '../src/base/errors.ts';
 
 /** It reports that no server answers if two polls in a row find none: one that restarts is back sooner. */
@@ -27,6 +28,12 @@ export async function runVault(options: VaultOptions, { print: say, warn }: Log)
     if (event.type === 'refused')
       warn(`It can’t take more: ${troubleOf(event, options)}. What it has stays.`);
     else if (event.type === 'changed') report();
+    else if (event.type === 'other-version')
+      warn(
+        event.peer.version > protocolVersion
+          ? 'A device uses a newer version of Peerloom. Update this vault: until then, it takes no backups from there.'
+          : `The device ${event.peer.deviceId.slice(0, 8)} has an older version of Peerloom, and can use this vault again once it is updated.`,
+      );
     else
       say(
         `The vault has a new key. The old keep link no longer works; the new one is in ${dataDir}/vault.json.`,

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { assertNever } from '../src/base/assert.ts';
 import { equalBytes } from '../src/base/bytes.ts';
 import { nodePlatform } from '../src/net/node-webrtc/node-platform.ts';
-import type { LinkId, SignalingState } from '../src/net/transport.ts';
+import type { LinkId, OtherVersion, SignalingState } from '../src/net/transport.ts';
 import { signEd25519 } from '../src/net/webrtc/ed25519.ts';
 import { relayInThread } from '../src/net/webrtc/relay/in-thread.ts';
 import { serversOfLink } from '../src/net/webrtc/server-addresses.ts';
@@ -37,6 +37,8 @@ const farewellMs = 1000;
 
 export type VaultEvent =
   | { readonly type: 'changed' | 'rekeyed' }
+  /** A device speaks another protocol version. */
+  | { readonly type: 'other-version'; readonly peer: OtherVersion }
   /** A file or a key was refused. */
   | {
       readonly type: 'refused';
@@ -167,6 +169,8 @@ export class Vault {
     mesh.subscribe(event => {
       if (event.type === 'signaling' && isCurrent()) this.signaling = event.state;
       else if (event.type === 'message') asked(event.linkId, event.bytes);
+      else if (event.type === 'other-version' && event.peer !== undefined)
+        this.#parts.notify({ type: 'other-version', peer: event.peer });
       else if (event.type === 'link-up') {
         const silence = setTimeout(() => mesh.drop(event.linkId, 'silent'), silentForMs).unref();
         visitors.set(event.linkId, { isOwner: event.replicaId === owner, silence, isWaiting: false });

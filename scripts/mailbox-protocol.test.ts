@@ -1,11 +1,10 @@
-/** Version 2 of the protocol on real servers, one of them that of a7ae960a. */
+/** The mailbox's protocol on real servers. */
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { rm } from 'node:fs/promises';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { releasedUrl } from '../e2e/released/unpack.ts';
 import { encodeAnnouncement, encodeWatch, watchingText } from '../src/services/mailbox/announcements.ts';
 import { HostClient } from '../src/services/mailbox/host-client.ts';
 import { mailboxNameOf } from '../src/services/mailbox/keys.ts';
@@ -22,17 +21,15 @@ import { whyMissing } from './programs.mjs';
 import { natsCluster } from '../signaling-server/nats/cluster.ts';
 import { NatsServer } from '../signaling-server/nats/nats-server.testing.ts';
 
-const { open, folderOf } = useSpaces();
-const today = { createSignalingServer, Mailboxes };
-const released = async () => (await import(releasedUrl('a7ae960a', 'server.mjs'))) as typeof today;
+const { folderOf } = useSpaces();
 
-async function start(code = today, more: Partial<SignalingServerOptions> = {}) {
-  const server = await code.createSignalingServer({
+async function start(more: Partial<SignalingServerOptions> = {}) {
+  const server = await createSignalingServer({
     distDir: '/nowhere',
     host: '127.0.0.1',
     port: 0,
     ...more,
-    openMailboxes: parts => code.Mailboxes.open(folderOf('host'), parts),
+    openMailboxes: parts => Mailboxes.open(folderOf('host'), parts),
   });
   onTestFinished(() => server.close());
   return { ...server, url: `ws://127.0.0.1:${server.port}/signal` };
@@ -65,42 +62,34 @@ test('[MAIL24] a delta leads from any earlier list to the present one', () => {
   );
 });
 
-test(
-  '[MAIL24] a client gets only what has changed, and notices a downgrade and a loss',
-  { tags: 'rest' },
-  async () => {
-    const server = await start();
-    const token = randomBytes(32);
-    const client = new HostClient(nobleCrypto);
-    const add = () => new Uploader(server.port, token).put(randomBytes(10));
-    /** How many parts each answer has listed, and then how many the caller got. */
-    const list = async ({ url } = server) => {
-      const listed: unknown[] = [];
-      const reply = await run(
-        client.request(
-          { type: 'fetch', token, isVisit: false, wantsBytes: false, known: [] },
-          async request => {
-            const answer = await requestOf(url, request, new AbortController().signal);
-            listed.push(answer.type === 'parts' ? answer.parts.length : answer.type);
-            return answer;
-          },
-        ),
-      );
-      return [...listed, reply.type === 'parts' && reply.parts.length];
-    };
-    for (let part = 0; part < 5; part++) await add();
-    expect(await list()).toEqual([5, 5]);
-    expect(await list()).toEqual([0, 5]);
-    await add();
-    expect(await list()).toEqual([1, 6]);
-    const old = await start(await released());
-    expect(await list(old)).toEqual(['refused', 6, 6]);
-    expect(await list(old)).toEqual([6, 6]);
-    await list();
-    await rm(folderOf('host'), { recursive: true });
-    expect(await list()).toEqual([0, 0, 0]);
-  },
-);
+test('[MAIL24] a client gets only what has changed, and notices a loss', { tags: 'rest' }, async () => {
+  const server = await start();
+  const token = randomBytes(32);
+  const client = new HostClient(nobleCrypto);
+  const add = () => new Uploader(server.port, token).put(randomBytes(10));
+  /** How many parts each answer has listed, and then how many the caller got. */
+  const list = async () => {
+    const listed: unknown[] = [];
+    const reply = await run(
+      client.request(
+        { type: 'fetch', token, isVisit: false, wantsBytes: false, known: [] },
+        async request => {
+          const answer = await requestOf(server.url, request, new AbortController().signal);
+          listed.push(answer.type === 'parts' ? answer.parts.length : answer.type);
+          return answer;
+        },
+      ),
+    );
+    return [...listed, reply.type === 'parts' && reply.parts.length];
+  };
+  for (let part = 0; part < 5; part++) await add();
+  expect(await list()).toEqual([5, 5]);
+  expect(await list()).toEqual([0, 5]);
+  await add();
+  expect(await list()).toEqual([1, 6]);
+  await rm(folderOf('host'), { recursive: true });
+  expect(await list()).toEqual([0, 0, 0]);
+});
 
 test('[MAIL25] a socket is notified of uploads to its mailbox, and of no others', async () => {
   const { port, url } = await start();
@@ -117,17 +106,35 @@ test('[MAIL25] a socket is notified of uploads to its mailbox, and of no others'
     .toEqual([watchingText, encodeAnnouncement({ id: uploader.idOf(bytes), label })]);
 });
 
-test('programs exchange edits through the server of a7ae960a', { tags: 'rest' }, async () => {
-  const options = { signaling: [(await start(await released())).url], mailbox: true, store: false };
-  const ana = await open('ana', options);
-  for (const word of ['two', 'one ']) {
-    ana.page.insert(0, word);
-    await ana.whenDelivered({ mailbox: true });
-  }
-  const { link } = ana;
-  await ana.close();
-  const bo = await open('bo', { ...options, link });
-  await expect.poll(() => bo.page.toString(), soon).toBe('one two');
+test.each(['', '?protocol=1', '?protocol=3'])(
+  '[MAIL29] a request to /mailbox%s is refused with the host’s version',
+  async query => {
+    const { port } = await start();
+    const { status, headers } = await fetch(`http://127.0.0.1:${port}/mailbox${query}`, {
+      method: 'POST',
+      body: 'x',
+    });
+    expect([status, headers.get('peerloom-protocol')]).toEqual([503, '2']);
+  },
+);
+
+test.each([
+  ['3', 'must-update'],
+  ['1', 'server-outdated'],
+])('[MAIL29] a client whom a host of version %s refuses says %s', async (version, reason) => {
+  const refuse = () =>
+    Promise.resolve(new Response(null, { status: 503, headers: { 'peerloom-protocol': version } }));
+  const request = {
+    type: 'fetch',
+    token: randomBytes(32),
+    isVisit: false,
+    wantsBytes: false,
+    known: [],
+  } as const;
+  expect(await requestOf('ws://localhost/signal', request, new AbortController().signal, refuse)).toEqual({
+    type: 'refused',
+    reason,
+  });
 });
 
 test('[MAIL25] an announcement reaches another process through NATS', { tags: 'rest' }, async ({ skip }) => {
@@ -136,7 +143,7 @@ test('[MAIL25] an announcement reaches another process through NATS', { tags: 'r
   const nats = await NatsServer.start();
   onTestFinished(() => nats.kill());
   const startProcess = () =>
-    start(today, { createCluster: parts => natsCluster([nats.url], parts, () => undefined) });
+    start({ createCluster: parts => natsCluster([nats.url], parts, () => undefined) });
   const uploader = new Uploader((await startProcess()).port);
   const heard = await watch((await startProcess()).url, uploader);
   const bytes = randomBytes(10);

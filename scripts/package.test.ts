@@ -158,8 +158,10 @@ describe('its API', { tags: 'rest' }, () => {
     expect(namesOf('peerloom/space in Node')).toEqual(namesOf('peerloom/space'));
   });
 
-  describe.each(['c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f', '755f7a18'])('since %s', commit => {
-    const released = JSON.parse(releasedText(commit, 'api.json')) as {
+  describe('since 1.5.0', () => {
+    /** Aliases that its manual did not name. */
+    const dropped = ['GoodLink', 'Signed', 'QuorumAsk', 'ReplicaAsk'];
+    const released = JSON.parse(releasedText('92b35a42', 'api.json')) as {
       exports: Record<string, { values: string[]; types: string[] }>;
       flags: Record<string, string[]>;
     };
@@ -168,7 +170,9 @@ describe('its API', { tags: 'rest' }, () => {
       'keeps every released name of %s',
       (entry, { values, types }) => {
         const names = namesOf(entry.replace(' (browser)', '').replace('(node)', 'in Node'));
-        expect([...values, ...types].filter(name => !names.includes(name))).toEqual([]);
+        expect(
+          [...values, ...types].filter(name => !names.includes(name) && !dropped.includes(name)),
+        ).toEqual([]);
       },
     );
 
@@ -184,40 +188,37 @@ describe('its API', { tags: 'rest' }, () => {
   });
 });
 
-test('the programs of each release compile against today’s types', { tags: 'rest' }, async () => {
-  const released = join(ROOT, 'e2e', 'released');
-  const project = mkdtempSync(join(home, 'programs-'));
-  // An archive with a suffix behind its commit has only a part of that release's app.
-  for (const archive of readdirSync(released).filter(name => /^[0-9a-f]+\.tar\.gz$/.test(name))) {
-    const commit = archive.replace('.tar.gz', '');
-    const programs = readFileSync(join(released, `${commit}.programs.txt`), 'utf8').split(/^(?=\/{4})/m);
-    for (const [at, code] of programs.entries())
-      writeFileSync(join(project, `${commit}-${String(at)}.ts`), code);
-  }
-  writeFileSync(
-    join(project, 'today.ts'),
-    `import { openSpace } from 'peerloom/space';
+test(
+  'a program that follows the manual of 1.5.0 compiles against today’s types',
+  { tags: 'rest' },
+  async () => {
+    const project = mkdtempSync(join(home, 'programs-'));
+    writeFileSync(join(project, 'released.ts'), releasedText('92b35a42', 'program.ts'));
+    writeFileSync(
+      join(project, 'today.ts'),
+      `import { openSpace } from 'peerloom/space';
     import manifest from 'peerloom/package.json' with { type: 'json' };
     await openSpace({ folder: manifest.name, link: location.hash || undefined });
     // @ts-expect-error
     await openSpace({ folder: '', mailbox: 'on' });`,
-  );
-  const compilerOptions = {
-    strict: true,
-    exactOptionalPropertyTypes: true,
-    target: 'ES2023',
-    module: 'NodeNext',
-    types: ['node'],
-    typeRoots: [join(ROOT, 'node_modules', '@types')],
-    skipLibCheck: true,
-    noEmit: true,
-  };
-  writeFileSync(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
-  expect(await run(binOf('typescript-7', 'tsc'), ['-p', project, '--pretty', 'false'])).toMatchObject({
-    ok: true,
-    output: '',
-  });
-});
+    );
+    const compilerOptions = {
+      strict: true,
+      exactOptionalPropertyTypes: true,
+      target: 'ES2023',
+      module: 'NodeNext',
+      types: ['node'],
+      typeRoots: [join(ROOT, 'node_modules', '@types')],
+      skipLibCheck: true,
+      noEmit: true,
+    };
+    writeFileSync(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
+    expect(await run(binOf('typescript-7', 'tsc'), ['-p', project, '--pretty', 'false'])).toMatchObject({
+      ok: true,
+      output: '',
+    });
+  },
+);
 
 test('nothing comes with the package but itself', { tags: 'rest' }, async () => {
   const { stdout } = await npm(['ls', '--all', '--parseable'], home);

@@ -107,11 +107,6 @@ function readOptions() {
       since: { type: 'string' },
     },
   });
-  // `PEERLOOM_SEED=all npm test` is the older spelling of `npm run test:all`.
-  if (process.env.PEERLOOM_SEED === 'all') {
-    values.all = true;
-    delete process.env.PEERLOOM_SEED;
-  }
   const { explore, seeded, shard, since } = values;
   const tier = values.all ? 'all' : values.tier;
   if (!Object.hasOwn(TIERS, tier))

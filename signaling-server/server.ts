@@ -44,6 +44,9 @@ import { throttledLog, type Log } from './limits/throttled-log.ts';
 import { Topics } from './y-webrtc/topics.ts';
 import { addTls, redirectToHttps, type KeyPair } from './http/tls-port.ts';
 
+const isForMailbox = ({ method, url = '' }: IncomingMessage): boolean =>
+  method === 'POST' && url.split('?')[0] === '/mailbox';
+
 export interface SignalingServerOptions {
   /** The built app. It may be missing: the relay works without it. */
   readonly distDir: string;
@@ -244,7 +247,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     }
     if (lanAddress !== undefined)
       response.setHeader(publicAddressHeader, `${originOf('https', lanAddress, at.port)}/`);
-    if (request.method === 'POST' && request.url === '/mailbox') {
+    if (isForMailbox(request)) {
       onOffer(mailboxes, request, response, address);
       return;
     }
@@ -378,8 +381,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   );
 
   const inside = createHttpServer(timeouts, (request, response) => {
-    if (request.method === 'POST' && request.url === '/mailbox')
-      onOffer(mailboxes, request, response, '127.0.0.1');
+    if (isForMailbox(request)) onOffer(mailboxes, request, response, '127.0.0.1');
     else response.writeHead(404).end();
   });
   inside.on('upgrade', onUpgrade);

@@ -5,13 +5,10 @@ import { spaceKeysOf } from '../../src/base/space-keys.ts';
 import { mailboxKeysOf, fileMailboxKeysOf } from '../../src/services/mailbox/keys.ts';
 import { markedIn, markedInFolder } from '../../src/space/erasure/marked.testing.ts';
 import { invitationOf } from '../../src/space/link.ts';
-import { createSignalingServer } from '../../signaling-server/server.ts';
 import { nobleCrypto } from '../../src/base/crypto.ts';
 import { button, come, notice, unfold } from './access-screens.ts';
 import { axeSource, faultsOf } from '../support/axe.ts';
-import { deviceOf, linkOf, accessStateOf, lockWithout, worksUnder } from './rotation.ts';
-import { releasedPath } from '../released/unpack.ts';
-import { freePort } from '../support/server.ts';
+import { linkOf, accessStateOf } from './rotation.ts';
 import { expect, test } from '../support/test.ts';
 import { PeerProcess } from '../storage/vault-process.ts';
 import { Writer } from '../support/writer.ts';
@@ -166,65 +163,6 @@ test(
     }
   },
 );
-
-for (const change of ['an erasure', 'a lock by another admin'])
-  test(
-    `after ${change}, a tab of an earlier release asks to be reloaded, and loses nothing`,
-    { tag: '@slow' },
-    async ({ browser, startServer }) => {
-      const [port, earlierPort] = [await freePort(), await freePort()];
-      const [url, earlierUrl] = [
-        `http://localhost:${String(port)}`,
-        `http://localhost:${String(earlierPort)}`,
-      ];
-      await startServer(['--origin', url, '--origin', earlierUrl], port);
-      const serve = (distDir: string) =>
-        createSignalingServer({
-          distDir,
-          port: earlierPort,
-          also: [url.replace('http', 'ws')],
-        });
-      let app = await serve(releasedPath('c81ba9bf', 'app'));
-      try {
-        const ana = await come(browser, url, 'Ana');
-        await ana.type('Choir');
-        const link = await linkOf(ana, 'edit');
-        const before = await Writer.open(
-          await browser.newContext({ serviceWorkers: 'block' }),
-          `${earlierUrl}/s${new URL(link).hash}`,
-          'Before',
-        );
-        await pasteAndDelete(ana, before);
-        if (change === 'an erasure') await erase(ana);
-        else {
-          const bo = await come(browser, link, 'Bo');
-          await expect.poll(async () => (await ana.status()).devices).toHaveLength(2);
-          await worksUnder(bo, await lockWithout(ana, []));
-          await bo.connectedTo(2);
-          await ana.page.evaluate(
-            async id => id && (await globalThis.peerloom?.session.locks())?.addAdmin(id),
-            await deviceOf(bo),
-          );
-          await expect.poll(async () => (await accessStateOf(bo))?.admins?.length).toBe(2);
-          await bo.connectedTo(2);
-          await lockWithout(bo, []);
-        }
-        await expect(
-          before.page.getByRole('link', { name: 'Reload: access to this space has changed' }),
-        ).toBeVisible();
-        await before.append(' on Friday');
-        await before.kept();
-        await app.close();
-        app = await serve(join(import.meta.dirname, '..', '..', 'dist'));
-        await before.page.reload();
-        await expect(ana.editor).toHaveText('Choir on Friday', soon);
-        await expect(notice(before)).toContainText(change === 'an erasure' ? 'Ana erased' : 'Bo changed');
-        expect(await hasSecret(before)).toBe(change !== 'an erasure');
-      } finally {
-        await app.close();
-      }
-    },
-  );
 
 test('[ERASE20] [ERASE21] what was quoted, cached or attached leaves every screen, browser, folder and mailbox @slow', async ({
   browser,

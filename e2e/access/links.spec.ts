@@ -1,7 +1,5 @@
 /** Reading links, new links and offers, through the screens alone. */
 import { randomBytes } from 'node:crypto';
-import { join } from 'node:path';
-import { createSignalingServer } from '../../signaling-server/server.ts';
 import { encodeLinkFragment } from '../../src/base/space-keys.ts';
 import {
   askToRemove,
@@ -13,10 +11,8 @@ import {
   takeLink,
   turnOnReading,
 } from './access-screens.ts';
-import { releasedPath } from '../released/unpack.ts';
-import { freePort } from '../support/server.ts';
 import { expect, test } from '../support/test.ts';
-import { openShareOptions, type Writer } from '../support/writer.ts';
+import { openShareOptions } from '../support/writer.ts';
 
 test('a reading link shows the page as it is written, and nothing to write with @rest', async ({
   browser,
@@ -163,52 +159,5 @@ test(
     const { page } = await come(browser, link, 'Gil');
     await expect(page.getByText(/ask Ana/i)).toBeVisible();
     expect([...ana.errors, ...bo.errors, ...eli.errors]).toEqual([]);
-  },
-);
-
-test(
-  'after a key rotation, a tab of an earlier release is told to reload, and then follows it without loss',
-  { tag: '@slow' },
-  async ({ browser, startServer }) => {
-    const [todays, earlier] = [await freePort(), await freePort()];
-    const [url, earlierUrl] = [`http://localhost:${String(todays)}`, `http://localhost:${String(earlier)}`];
-    await startServer(['--origin', url, '--origin', earlierUrl], todays);
-    const serve = (distDir: string) =>
-      createSignalingServer({
-        distDir,
-        port: earlier,
-        also: [url.replace('http', 'ws')],
-      });
-    let app = await serve(releasedPath('a15199c', 'app'));
-    try {
-      const ana = await come(browser, url, 'Ana');
-      await ana.type('Before. ');
-      const bo = await come(browser, `${earlierUrl}/s${new URL(await ana.shareLink()).hash}`, 'Bo');
-      await expect(bo.editor).toContainText('Before.');
-      await expect.poll(() => bo.text()).toBe('Before. ');
-      await bo.append('Bo. ');
-      await ana.shows('Before. Bo. ');
-
-      await turnOnReading(ana);
-      const note = ({ page }: Writer) =>
-        page.getByRole('link', { name: 'Reload: access to this space has changed' });
-      await expect(note(bo)).toBeVisible();
-      await bo.append('Meanwhile.');
-      await bo.kept();
-      await note(bo).click();
-      await expect(bo.page.getByRole('heading', { name: 'Made by a newer version' })).toBeVisible();
-
-      await app.close();
-      app = await serve(join(import.meta.dirname, '..', '..', 'dist'));
-      await bo.page.reload();
-      await expect(notice(bo)).toContainText('Ana turned on reading links.');
-      for (const writer of [ana, bo]) {
-        await writer.shows('Before. Bo. Meanwhile.');
-        await expect(writer.page.getByRole('navigation').getByRole('link')).toHaveCount(1);
-      }
-      expect([...ana.errors, ...bo.errors]).toEqual([]);
-    } finally {
-      await app.close();
-    }
   },
 );

@@ -105,7 +105,7 @@ test('[LOCK37] [LOCK40] a founder’s stolen device is removed from two spaces i
   await askToRemove(garden, 'Ana');
   await garden.page.getByRole('checkbox', { name: /Keep Ana’s recovery code/ }).check();
   await reads(garden.page, 'A thief can make a code too');
-  await garden.page.context().route('**/mailbox', route => route.abort());
+  await garden.page.context().route('**/mailbox?*', route => route.abort());
   await pressAndFollow(garden, 'Remove Ana');
   const asked = garden.page.waitForEvent('dialog');
   await garden.page.close({ runBeforeUnload: true });
@@ -252,7 +252,7 @@ test('[MAIL22] a device with a fast clock is lost while the invitation link is r
   const { code } = await makeCode(lost.page, 'Make a recovery code');
   await lost.page.getByRole('link', { name: 'Choir' }).click();
   // The access list reaches the old mailbox, and nothing reaches the new one.
-  await context.route('**/mailbox', route => {
+  await context.route('**/mailbox?*', route => {
     const request = decodeRequest(route.request().postDataBuffer()!);
     const isContent = request.ok && request.value.type === 'put' && !request.value.isLock;
     return isContent ? route.abort() : route.continue();

@@ -1,15 +1,12 @@
 /** A pupil makes mischief with the app's own buttons, and the teacher puts it right. */
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { createSignalingServer } from '../../signaling-server/server.ts';
 import { askToRemove, button, come, notice, person, pressAndFollow } from './access-screens.ts';
 import { axeSource, faultsOf } from '../support/axe.ts';
 import { Booker } from '../bookings/booking.ts';
-import { besideRelease } from '../released/beside-release.ts';
-import { releasedPath } from '../released/unpack.ts';
-import { freePort } from '../support/server.ts';
+import { serveRelease } from '../released/upgrade.ts';
 import { expect, test } from '../support/test.ts';
-import { allEqual, type Writer } from '../support/writer.ts';
+import { allEqual, Writer } from '../support/writer.ts';
 
 const rail = ({ page }: Writer) => page.getByRole('navigation', { name: 'Documents' });
 const go = (writer: Writer, name: string) => rail(writer).getByRole('link', { name }).click();
@@ -281,107 +278,25 @@ test('[WHO10] [WHO11] a takeover under the teacher’s name shows who asks, and 
   await expect(notice(teacher)).not.toContainText('took over');
 });
 
-test('[WHO9] what a tab of version 1.2.0 empties from the trash can be restored until history is erased @slow', async ({
-  browser,
-  startServer,
-}) => {
-  const port = await freePort();
-  const oldPort = await freePort();
-  const url = `http://localhost:${String(port)}`;
-  const oldUrl = `http://localhost:${String(oldPort)}`;
-  await startServer(['--origin', url, '--origin', oldUrl], port);
-  const app = await createSignalingServer({
-    distDir: releasedPath('faf9f73f', 'app'),
-    port: oldPort,
-    also: [url.replace('http', 'ws')],
-  });
+test('[WHO9] what version 1.2.0 has emptied from the trash can be restored @slow', async ({ browser }) => {
+  const host = await serveRelease('faf9f73f');
   try {
-    const teacher = await come(browser, url, 'Ms Lind');
-    await teacher.type('Class');
-    const { hash } = new URL(await teacher.shareLink());
-    for (const title of ['Essays', 'Poems', 'Marks']) await addPage(teacher, title);
-    const marks = teacher.page.url();
-    await choose(teacher, 'Marks: more', 'Delete');
-    await teacher.page.evaluate(() => {
-      const { replica, page } = peerloom!.session;
-      replica.automatically(() => page.replace(5, 5, '.'));
-    });
-    const kim = await come(browser, `${oldUrl}/s${hash}`, 'Kim');
-    await kim.shows('Class.');
-    await kim.append(' Junk');
-    for (const title of ['Essays', 'Poems']) await choose(kim, `${title}: more`, 'Delete');
+    const kim = await Writer.open(await browser.newContext({ serviceWorkers: 'block' }), host.url, 'Kim');
+    await kim.type('Class');
+    await addPage(kim, 'Essays');
+    await choose(kim, 'Essays: more', 'Delete');
     await rail(kim).getByText('Deleted').click();
     await button(kim, 'Empty the trash…').click();
     await button(kim, 'Empty the trash').click();
-
-    await rail(teacher).getByText('Emptied from the trash').click();
-    await look(teacher.page, 'emptied');
-    await rail(teacher)
+    await kim.kept();
+    await host.serve('today');
+    await kim.page.reload();
+    await rail(kim).getByText('Emptied from the trash').click();
+    await rail(kim)
       .getByRole('button', { name: /Restore.*Essays/ })
       .click();
     await expect(rail(kim).getByRole('link', { name: 'Essays' })).toBeVisible();
-    await teacher.beside('People');
-    await choose(teacher, 'Kim: more', 'Show their changes…');
-    await button(teacher, 'Undo their changes since…').click();
-    await button(teacher, 'Undo these changes').click();
-    await kim.shows('Class.');
-    await expect(rail(kim).getByRole('link', { name: 'Poems' })).toBeVisible();
-    await teacher.page.keyboard.press('Escape');
-    await go(teacher, 'Class');
-    await teacher.beside('History');
-    await expect(teacher.page.getByRole('tabpanel')).toContainText('Automatic repair');
-
-    // The older version erases a log that has markers.
-    const kimsDevice = await kim.page.evaluate(() => peerloom!.session.deviceId);
-    await teacher.page.evaluate(async id => (await peerloom!.session.locks()).addAdmin(id), kimsDevice);
-    await expect(notice(kim)).toContainText('now an admin');
-    const reloaded = teacher.page.waitForEvent('load');
-    await kim.page.evaluate(() => void peerloom!.session.locks().then(locks => locks.eraseHistory('Kim')));
-    await reloaded;
-    await teacher.shows('Class.');
-    await teacher.beside('History');
-    await expect(teacher.page.getByRole('tabpanel')).toContainText('Before history was erased');
-    await expect(rail(teacher).getByText('Emptied from the trash')).toBeHidden();
-    await teacher.page.goto(marks);
-    await expect(teacher.page.getByRole('main')).toContainText('can’t be verified. The space holds nothing');
   } finally {
-    await app.close();
+    await host.close();
   }
 });
-
-test('[WHO13] a tab of version 1.3.0 follows the undo of a person’s changes and its reversal, and its own later edit counts @slow', ({
-  browser,
-  startServer,
-}) =>
-  besideRelease(browser, startServer, '755f7a18', 'Trip\nPay 120\nBring maps', async (old, today) => {
-    const deviceId = await today.page.evaluate(() => peerloom!.session.deviceId);
-    await old.page.evaluate(async id => (await peerloom!.session.locks()).addAdmin(id), deviceId);
-    await expect(notice(today)).toContainText('now an admin');
-    const kim = await come(browser, await today.shareLink(), 'Kim');
-    const replace = ({ page }: Writer, before: string, after: string) =>
-      page.evaluate(
-        ([before, after]) => {
-          const { page } = peerloom!.session;
-          const from = page.text().indexOf(before);
-          page.replace(from, from + before.length, after);
-        },
-        [before, after] as const,
-      );
-    await kim.shows('Trip\nPay 120\nBring maps');
-    await replace(kim, '120', '999');
-    await replace(kim, 'maps', 'junk');
-    await old.shows('Trip\nPay 999\nBring junk');
-    await replace(old, '999', '135');
-    await today.shows('Trip\nPay 135\nBring junk');
-
-    await today.beside('People');
-    await choose(today, 'Kim: more', 'Show their changes…');
-    await button(today, 'Undo their changes since…').click();
-    await button(today, 'Undo these changes').click();
-    await old.shows('Trip\nPay 135\nBring maps');
-    await today.page.keyboard.press('Escape');
-    await today.beside('People');
-    await choose(today, 'Take back an undo', 'Kim');
-    await button(today, 'Take the undo back').click();
-    await old.shows('Trip\nPay 135\nBring junk');
-  }));

@@ -1,10 +1,8 @@
 /** Admins, adding a device and recovery codes, through the screens. */
-import { existsSync } from 'node:fs';
 import type { Browser } from '@playwright/test';
 import { button, come, notice, person } from './access-screens.ts';
 import { lockWithout } from './rotation.ts';
 import {
-  closeDialog,
   enter,
   found,
   newPhone,
@@ -12,10 +10,8 @@ import {
   press,
   removes,
   serveMailboxes,
-  switchMailboxOn,
   toSettings,
 } from './recovery-screens.ts';
-import { releasedPath } from '../released/unpack.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
@@ -175,36 +171,4 @@ test('[LOCK31] a recovery code opens a backup from before history was erased, an
     .poll(() => ana.page.evaluate('globalThis.peerloom?.session.runtime.locks.state.lock?.erasure?.unmoved'))
     .toEqual([]);
   await removes(await recover(), member, 'Eli');
-});
-
-test('[LOCK34] a new recovery code survives a key rotation by an open tab of version 1.0 @slow', async ({
-  browser,
-  startServer,
-}) => {
-  const url = await serveMailboxes(startServer);
-  const context = await browser.newContext({ permissions: ['local-network-access'] });
-  await context.route('**/*', route => {
-    const request = route.request();
-    const file = request.isNavigationRequest() ? '/index.html' : new URL(request.url()).pathname;
-    const path = releasedPath('c55d35de', `app${file}`);
-    return existsSync(path) ? route.fulfill({ path }) : route.continue();
-  });
-  const old = await Writer.open(context, url, 'Bo');
-  await old.type('Choir');
-  await switchMailboxOn(old);
-  const ana = await come(browser, await old.shareLink(), 'Ana');
-  await ana.shows('Choir');
-  await toSettings(ana.page);
-  await press(ana.page, 'Make a recovery code');
-  const code = await ana.page.getByRole('status', { name: 'Your recovery code' }).innerText();
-  await expect(ana.page.getByRole('dialog').getByText(/from the server until \d/)).toBeVisible();
-  await closeDialog(ana.page);
-  await lockWithout(old, []);
-  await expect(notice(ana)).toContainText('Bo changed who has access');
-  await expect(ana.page.getByText('Brings it back from the server')).toBeVisible();
-  await ana.page.context().close();
-
-  const page = await phoneWithCode(browser, url, code);
-  await (await enter(page, 'Choir')).append(' again');
-  await old.shows('Choir again');
 });

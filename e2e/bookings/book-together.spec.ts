@@ -1,10 +1,6 @@
 /** Booking several slots together: all or none. */
-import { createSignalingServer } from '../../signaling-server/server.ts';
 import { Booker, bookers, errorsOf, leaderOf, split } from './booking.ts';
-import { releasedPath } from '../released/unpack.ts';
-import { freePort } from '../support/server.ts';
 import { expect, test } from '../support/test.ts';
-import { Writer } from '../support/writer.ts';
 
 async function choose({ page }: Booker, slots: readonly string[]): Promise<void> {
   await page.getByRole('button', { name: 'Choose several…' }).click();
@@ -88,42 +84,4 @@ test('a joint booking made offline goes on in the next tab, and frees its first 
   ]);
   await expect(ana.page.getByRole('button', { name: 'Book Kayak' })).toBeVisible();
   expect(errorsOf([ana])).toEqual([]);
-});
-
-test('a tab of release 5d9ce444 decides a two-slot booking, and sees both slots taken or both free @slow', async ({
-  browser,
-  startServer,
-}) => {
-  const [todays, port] = [await freePort(), await freePort()];
-  const origins = [todays, port].flatMap(one => ['--origin', `http://localhost:${String(one)}`]);
-  const server = await startServer(origins, todays);
-  const distDir = releasedPath('5d9ce444', 'app');
-  const released = await createSignalingServer({ distDir, port, also: [server.url.replace('http', 'ws')] });
-  try {
-    const context = await browser.newContext({ serviceWorkers: 'block' });
-    const old = new Booker(await Writer.open(context, `http://localhost:${String(port)}`, 'Old'), 'Old');
-    const { hash } = new URL(await old.writer.shareLink());
-    const bo = new Booker(
-      await Writer.open(await browser.newContext(), `${server.url}/s${hash}`, 'Bo'),
-      'Bo',
-    );
-    await old.makeSheet('Hall');
-    for (const slot of ['Boat', 'Cabin', 'Kayak', 'Tent']) await old.offer(slot);
-    await bo.go('Hall');
-    await choose(bo, ['Boat', 'Cabin']);
-    await submit(bo);
-    for (const at of [0, 1]) await expect(lineOf(old, at).locator('.owner')).toHaveText(/Bo\s*$/);
-
-    await choose(bo, ['Kayak', 'Tent']);
-    await bo.writer.switchNetwork(false);
-    await submit(bo);
-    await old.book('Tent');
-    await expect(wordsOf(old, 3)).toHaveText('Confirmed');
-    await bo.writer.switchNetwork(true);
-    await expect(bo.page.getByText('Not booked either: Kayak')).toBeVisible();
-    await expect(old.page.getByRole('button', { name: 'Book Kayak' })).toBeVisible();
-    expect(errorsOf([old, bo])).toEqual([]);
-  } finally {
-    await released.close();
-  }
 });

@@ -1,11 +1,8 @@
 /** Real tabs that are hidden and then frozen, as on a phone. */
 import type { BrowserContext, Page } from '@playwright/test';
-import { createSignalingServer } from '../../signaling-server/server.ts';
 import { Booker } from './booking.ts';
 import { chromium } from '../support/browsers.ts';
 import { startChromium } from '../support/puppets.ts';
-import { releasedPath } from '../released/unpack.ts';
-import { freePort } from '../support/server.ts';
 import { expect, test as base } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
@@ -71,28 +68,6 @@ test('[AGREE35] [AGREE38] two tabs take their device’s Raft vote from each oth
   await confirms(first, 'Tent');
   expect([...first.writer.errors, ...second.writer.errors]).toEqual([]);
 });
-
-test(
-  '[AGREE39] the app reports a frozen tab of release a7ae960a, and closing that tab helps',
-  { tag: '@slow' },
-  async ({ phone, startServer }) => {
-    const port = await freePort();
-    // Or the second tab would get the released app from its offline copy.
-    await phone.addInitScript('delete Navigator.prototype.serviceWorker');
-    const released = await createSignalingServer({ distDir: releasedPath('a7ae960a', 'app'), port });
-    const first = await withSheet(phone, `http://localhost:${String(port)}`).finally(() => released.close());
-    await startServer([], port);
-    await freeze(first.page);
-    const second = await tab(phone, first.page.url());
-    await second.book('Grill');
-    const notice = second.page.getByText('Close the older Peerloom tab');
-    await expect(notice).toBeVisible();
-    await expect(second.wish('Grill')).not.toContainText('Confirmed');
-    await first.page.close();
-    await expect(second.wish('Grill')).toContainText('Confirmed');
-    await expect(notice).toBeHidden();
-  },
-);
 
 // Chromium aborts a frozen tab's transaction that blocks another, so this one is stopped in the debugger.
 test(

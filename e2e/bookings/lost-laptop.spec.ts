@@ -3,10 +3,7 @@
  * others.
  */
 import type { Route } from '@playwright/test';
-import { createSignalingServer } from '../../signaling-server/server.ts';
 import { Booker, bookers, errorsOf } from './booking.ts';
-import { releasedPath } from '../released/unpack.ts';
-import { freePort } from '../support/server.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 import type { DocumentId } from '../../src/base/ids.ts';
@@ -143,49 +140,3 @@ test('the founder releases the booking of a person’s only device, and the shee
   await expect(fay.slot('Monday')).toContainText(trace);
   expect(errorsOf([fay])).toEqual([]);
 });
-
-test(
-  'a lost device’s booking is also released under a leader of an earlier release, whose confirmations stay',
-  { tag: '@slow' },
-  async ({ browser, startServer }) => {
-    const [todays, earlier] = [await freePort(), await freePort()];
-    const [url, earlierUrl] = [todays, earlier].map(port => `http://localhost:${String(port)}`) as [
-      string,
-      string,
-    ];
-    await startServer(['--origin', url, '--origin', earlierUrl], todays);
-    const distDir = releasedPath('a15199c', 'app');
-    const app = await createSignalingServer({
-      distDir,
-      host: '127.0.0.1',
-      port: earlier,
-      also: [url.replace('http', 'ws')],
-    });
-    const open = async (address: string, name: string): Promise<Booker> =>
-      new Booker(await Writer.open(await browser.newContext(), address, name), name);
-    try {
-      const fay = await open(earlierUrl, 'Fay');
-      const link = `${url}/s${new URL(await fay.writer.shareLink()).hash}`;
-      await fay.makeSheet('Court');
-      for (const slot of ['Monday', 'Tuesday']) await fay.offer(slot);
-      await fay.book('Tuesday');
-      await expect(fay.wish('Tuesday')).toHaveText(/^Confirmed/);
-      const [laptop, phone] = [await open(link, 'Ana'), await open(link, 'Ana')];
-      for (const one of [laptop, phone]) await one.go('Court');
-      await laptop.book('Monday');
-      await expect(fay.slot('Monday').locator('.owner')).toHaveText('Ana');
-      await sayTheSame(phone, laptop);
-      await laptop.page.context().close();
-      await phone.page.getByRole('button', { name: 'Cancel: Monday' }).click();
-      await expect(phone.slot('Monday')).toContainText('Ana had it. Released by Ana, today');
-      await fay.book('Monday');
-      for (const slot of ['Monday', 'Tuesday']) {
-        await expect(fay.wish(slot)).toHaveText(/^Confirmed/);
-        await expect(phone.slot(slot).locator('.owner')).toHaveText(/Fay$/);
-      }
-      expect(errorsOf([fay, phone])).toEqual([]);
-    } finally {
-      await app.close();
-    }
-  },
-);

@@ -6,12 +6,9 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { BrowserContextOptions, Page } from '@playwright/test';
 import ical from 'node-ical';
-import { createSignalingServer } from '../../signaling-server/server.ts';
 import { attach, sample } from '../documents/attached.ts';
 import { axeSource, faultsOf } from '../support/axe.ts';
 import { Booker, errorsOf } from './booking.ts';
-import { releasedPath } from '../released/unpack.ts';
-import { freePort } from '../support/server.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
@@ -373,57 +370,6 @@ test('folders by keyboard and by drag, a table cell, the trash, and removing the
   await expect(rows(bo.page)).toHaveText(['Club', 'Boats', 'Jobs', 'Plan']);
   expect(await bo.replicaId()).not.toBe(before);
   expect(ana.errors).toEqual([]);
-});
-
-test('a tab of 5d9ce444 reads dated slots, shares pooled ones, and books nothing from a waiting list @slow', async ({
-  browser,
-  startServer,
-}) => {
-  const [todays, port] = [await freePort(), await freePort()];
-  const server = await startServer(
-    [todays, port].flatMap(one => ['--origin', `http://localhost:${String(one)}`]),
-    todays,
-  );
-  const distDir = releasedPath('5d9ce444', 'app');
-  const released = await createSignalingServer({ distDir, port, also: [server.url.replace('http', 'ws')] });
-  try {
-    const context = await browser.newContext({ serviceWorkers: 'block' });
-    const old = new Booker(await Writer.open(context, `http://localhost:${String(port)}`, 'Old'), 'Old');
-    const { hash } = new URL(await old.writer.shareLink());
-    const berlin = await browser.newContext({ timezoneId: 'Europe/Berlin' });
-    const bo = new Booker(await Writer.open(berlin, `${server.url}/s${hash}`, 'Bo'), 'Bo');
-    await old.makeSheet('Hall');
-    await bo.go('Hall');
-    await paste(bo.page, 'Add what can be booked', '2 Jan 2038 9:00\n2 Jan 2001 9:00');
-    await button(bo.page, 'Add 2 dates').click();
-    await expect(bo.page.getByText('Past (1)')).toBeVisible();
-    const slot = 'Sat 2 Jan 2038, 09:00–10:00 (Berlin)';
-    await old.book(slot);
-    await button(bo.page, `Join waiting list: ${slot}`).click();
-    await bo.offer('Every day from 8 to 18, each hour, until 30 April 2038');
-    await bo.page.getByLabel('First day').fill('2038-02-01');
-    await button(bo.page, 'Add 890 dates').click();
-    await expect(lines(old.page)).toHaveCount(5);
-    await expect(lines(bo.page).first()).toContainText('Waiting list: 1. you');
-    await button(old.page, `Cancel: ${slot}`).click();
-    await expect(lines(bo.page).first()).toContainText('Confirmed');
-    await button(old.page, 'Seat 2, free').first().click();
-    await expect(lines(bo.page).nth(2).locator('.owner')).toContainText('Old');
-    await bo.book('Mon 1 Feb 2038, 08:00');
-    await expect(button(old.page, 'Seat 1, Bo’s')).toBeVisible();
-
-    await choose(bo.page, 'New document', 'Poll');
-    await enter(bo.page, 'Name of the poll', 'When');
-    await paste(bo.page, 'Add an answer', '2 Jan 2038\n3 Jan 2038');
-    await button(bo.page, 'Add 2 dates').click();
-    await button(bo.page, /^If need be: Sat/).click();
-    await old.go('When');
-    await button(old.page, /^Sun 3 Jan 2038, 0 votes/).click();
-    await expect(button(bo.page, /Best 1 yes/)).toBeVisible();
-    expect(errorsOf([old, bo])).toEqual([]);
-  } finally {
-    await released.close();
-  }
 });
 
 test('removing a space names the files that only this device has, and deletes them @slow', async ({

@@ -1,17 +1,6 @@
 /** The setting for who confirms, with the server's and the group's default settings. */
 import { five, leaderOf, type Booker } from './booking.ts';
-import {
-  ask,
-  button,
-  choose,
-  invitationOf,
-  look,
-  main,
-  makeLink,
-  member,
-  releasedMember,
-  phone,
-} from '../guests/guest-screens.ts';
+import { button, invitationOf, look, member } from '../guests/guest-screens.ts';
 import { expect, test } from '../support/test.ts';
 
 async function hallOf(ana: Booker): Promise<string> {
@@ -49,61 +38,4 @@ test('[VOTE12] five tabs switch to confirming bookings by majority, and continue
   await expect(cut.wish('Monday')).toContainText('Request');
   await cut.writer.switchNetwork(true);
   await expect(cut.wish('Monday')).toHaveText(`Taken by ${leader.name}`);
-});
-
-test('[VOTE12] with a tab of release faf9f73f: a leader handover, a pending choice of leader, a reply, a late request, and a takeover @slow', async ({
-  browser,
-  plainServer,
-}) => {
-  test.slow();
-  const ana = await member(browser, plainServer.url, 'Ana');
-  const { page } = ana;
-  const old = await releasedMember(browser, 'faf9f73f', await hallOf(ana), 'Old');
-  await old.decides(1);
-  await choose(page, 'Sheet options', 'Ask a question…');
-  await page.getByLabel('Question', { exact: true }).fill('What for?');
-  await button(page, 'Save').click();
-  await choose(page, 'Sheet options', 'Who confirms…');
-  await page.getByLabel('Person', { exact: true }).selectOption({ label: 'Old' });
-  await button(page, 'Save').click();
-  await expect.poll(() => old.leads()).toBe(true);
-  await expect(main(page)).toContainText(
-    'Old confirms bookings now. The new choice applies once Old is online with the latest version',
-  );
-
-  // Only the older writer takes the answer in.
-  await old.writer.switchNetwork(false);
-  const pia = await phone(browser, await makeLink(page, 'Hall'));
-  await ana.writer.switchNetwork(false);
-  await ask(pia, 'Pia', 'Friday', 'Chor 🎶');
-  await old.writer.switchNetwork(true);
-  await expect(old.slot('Friday').locator('.owner')).toContainText('Pia');
-  await ana.writer.switchNetwork(true);
-  await expect(ana.slot('Friday')).toContainText('Pia (guest): “Chor 🎶”');
-
-  await choose(page, 'Sheet options', 'Close sign-up');
-  await old.book('Tuesday');
-  await expect(ana.slot('Tuesday')).toContainText('Late: the request of Old');
-  await choose(page, 'Sheet options', 'Reopen sign-up');
-
-  await old.writer.switchNetwork(false);
-  await old.book('Monday');
-  await expect(old.wish('Monday')).toHaveText('Confirmed');
-  await ana.book('Monday');
-  await button(page, 'Book').click();
-  await expect(ana.slot('Monday')).toContainText(
-    'You are first in line for a place. It is not confirmed yet.',
-  );
-  await page.getByText('Can’t wait?').click();
-  await look(page, 'handover');
-  await button(page, 'Hand over to me').click();
-  await expect(main(page)).toContainText(
-    'Old confirms bookings now. Ana takes over after being online together with Old',
-  );
-  await expect(ana.wish('Monday')).toContainText('Requested');
-  await button(page, 'Take over…').click();
-  await button(page, 'Confirm here from now on').click();
-  await expect(ana.wish('Monday')).toHaveText('Confirmed');
-  await old.writer.switchNetwork(true);
-  for (const one of [ana, old]) await expect(main(one.page)).toContainText('Old had it. Ana has it now.');
 });

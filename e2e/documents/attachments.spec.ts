@@ -1,7 +1,6 @@
 /** Files of any kind: attached in one browser, kept by several. */
 import type { Browser, BrowserContext } from '@playwright/test';
 import { strToU8, unzipSync, zipSync } from 'fflate';
-import { createSignalingServer } from '../../signaling-server/server.ts';
 import { askToRemove } from '../access/access-screens.ts';
 import {
   attach,
@@ -20,8 +19,6 @@ import {
   statusOf,
 } from './attached.ts';
 import { linkOf, lockWithout, worksUnder } from '../access/rotation.ts';
-import { releasedPath } from '../released/unpack.ts';
-import { freePort } from '../support/server.ts';
 import { expect, test } from '../support/test.ts';
 import { withoutWebRtc } from '../network/without-webrtc.ts';
 import { allEqual, Writer } from '../support/writer.ts';
@@ -45,48 +42,33 @@ async function protectedContext(browser: Browser): Promise<BrowserContext> {
 const asksBeforeClosing = ({ page }: Writer): Promise<boolean> =>
   page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
 
-test('a file outlives its sender: a third device gets it from the second, beside a tab of the first release @slow', async ({
+test('a file outlives its sender: a third device gets it from the second @slow', async ({
   browser,
-  startServer,
+  server,
 }) => {
-  const [todays, port] = [await freePort(), await freePort()];
-  const origins = [todays, port].flatMap(one => ['--origin', `http://localhost:${String(one)}`]);
-  const server = await startServer(origins, todays);
-  const distDir = releasedPath('5d9ce444', 'app');
-  const released = await createSignalingServer({ distDir, port, also: [server.url.replace('http', 'ws')] });
-  try {
-    const old = await open(browser, `http://localhost:${String(port)}`, 'Old');
-    await old.type('Trip');
-    const link = `${server.url}/s${new URL(await old.shareLink()).hash}`;
-    const ana = await open(browser, link, 'Ana');
-    await ana.shows('Trip');
-    const tickets = sample('Tickets.pdf', 3 * MB);
-    await attach(ana, tickets);
-    await expect(boxOf(ana, tickets.name)).toContainText('Only on this device');
-    await expect(ana.page.getByRole('button', { name: 'Files 1 to be copied' })).toBeVisible();
-    expect(await asksBeforeClosing(ana)).toBe(true);
-    await old.countBeats();
-    const refusedBefore = await old.refused('replica');
+  const ana = await open(browser, server.url, 'Ana');
+  await ana.type('Trip');
+  const link = await ana.shareLink();
+  const tickets = sample('Tickets.pdf', 3 * MB);
+  await attach(ana, tickets);
+  await expect(boxOf(ana, tickets.name)).toContainText('Only on this device');
+  await expect(ana.page.getByRole('button', { name: 'Files 1 to be copied' })).toBeVisible();
+  expect(await asksBeforeClosing(ana)).toBe(true);
 
-    const bo = await open(browser, link, 'Bo');
-    await expect(boxOf(ana, tickets.name)).toContainText('Safe: on this device and Bo');
-    expect(await asksBeforeClosing(ana)).toBe(false);
-    expect(errorsOf(ana)).toEqual([]);
-    await ana.page.context().close();
+  const bo = await open(browser, link, 'Bo');
+  await expect(boxOf(ana, tickets.name)).toContainText('Safe: on this device and Bo');
+  expect(await asksBeforeClosing(ana)).toBe(false);
+  expect(errorsOf(ana)).toEqual([]);
+  await ana.page.context().close();
 
-    const cleo = await open(browser, link, 'Cleo');
-    await old.append('From the old tab.');
-    await downloads(cleo, tickets);
-    await cleo.append(' And back.');
-    await allEqual(
-      [old, bo, cleo],
-      text => text.includes('[Tickets.pdf](peerloom:file/') && text.endsWith('old tab. And back.'),
-    );
-    expect(await old.refused('replica')).toBe(refusedBefore);
-    expect(errorsOf(old, bo, cleo)).toEqual([]);
-  } finally {
-    await released.close();
-  }
+  const cleo = await open(browser, link, 'Cleo');
+  await downloads(cleo, tickets);
+  await cleo.append(' And back.');
+  await allEqual(
+    [bo, cleo],
+    text => text.includes('[Tickets.pdf](peerloom:file/') && text.endsWith(' And back.'),
+  );
+  expect(errorsOf(bo, cleo)).toEqual([]);
 });
 
 test('a transfer shows its progress, can be cancelled, and resumes after its tab is killed @slow', async ({

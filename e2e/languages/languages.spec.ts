@@ -1,7 +1,7 @@
 /** The app in other languages, and beside them. pseudo-language.spec.ts goes through the screens. */
 import type { Page } from '@playwright/test';
 import { Booker } from '../bookings/booking.ts';
-import { button, invitationOf, main, makeLink, releasedMember, phone } from '../guests/guest-screens.ts';
+import { button, invitationOf, main, makeLink, phone } from '../guests/guest-screens.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 import { inLanguage } from './tour/pseudo-language.ts';
@@ -52,7 +52,7 @@ async function addDate(page: Page, say: (text: string) => string | RegExp = text
   await expect(page.locator('ws-bookings .bookable')).toHaveCount(1);
 }
 
-test('a German tab, an American one and one of 1.2.0 add the same date, and get one slot @rest', async ({
+test('a German tab, an American one and a British one add the same date, and get one slot @rest', async ({
   browser,
   plainServer,
 }) => {
@@ -60,10 +60,10 @@ test('a German tab, an American one and one of 1.2.0 add the same date, and get 
   const ana = new Booker(await Writer.open(await contextIn('en-US'), plainServer.url, 'Ana'), 'Ana');
   await ana.makeSheet('Hall');
   const link = await invitationOf(ana);
-  const old = await releasedMember(browser, 'faf9f73f', link, 'Old');
+  const bo = await Writer.open(await contextIn('en-GB'), link, 'Bo');
   const uta = await Writer.open(await contextIn('de-DE'), link, 'Uta');
-  const apart = [ana.writer, old.writer];
-  await expect(button(old.page, 'Dates…')).toBeVisible();
+  const apart = [ana.writer, bo];
+  await expect(button(bo.page, 'Dates…')).toBeVisible();
   await expect(button(uta.page, inLanguage('de', 'Dates…'))).toBeVisible();
   for (const writer of apart) await writer.switchNetwork(false);
   for (const { page } of apart) await addDate(page);
@@ -76,10 +76,10 @@ test('a German tab, an American one and one of 1.2.0 add the same date, and get 
     const count = await author.clockOf(id);
     for (const reader of all) await expect.poll(() => reader.clockOf(id)).toBeGreaterThanOrEqual(count);
   }
-  await button(old.page, /^Book /).click();
-  for (const { page } of all) await expect(page.locator('ws-bookings .bookable')).toHaveText([/Old|Yours/]);
+  await button(bo.page, /^Book /).click();
+  for (const { page } of all) await expect(page.locator('ws-bookings .bookable')).toHaveText([/Bo|Yours/]);
   await expect(main(uta.page)).toContainText(/Di\., 16\. März 2038.*15:30/s);
-  await expect(main(old.page)).toContainText(/Tue 16 Mar 2038.*15:30–16:30/s);
+  await expect(main(bo.page)).toContainText(/Tue,? 16 Mar 2038.*15:30–16:30/s);
   for (const page of [ana.page, await phone(browser, await makeLink(ana.page, 'Hall'), 'en-US')])
     await expect(main(page)).toContainText(/Tue, Mar 16, 2038.*3:30.*4:30\sPM/s);
 });

@@ -3,9 +3,7 @@
  * both write.
  */
 import type { Browser, Page } from '@playwright/test';
-import { createSignalingServer } from '../../signaling-server/server.ts';
 import { useLibrary } from './library.ts';
-import { releasedPath } from '../released/unpack.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
@@ -125,42 +123,4 @@ test('the library and the app write one page, from a link of either @slow', asyn
   await append(second, ' And on.');
   await ana.shows('Begun in the library. Gone on with in the app. And on.');
   expect(ana.errors).toEqual([]);
-});
-
-test('a tab of 5d9ce444 ignores messages and presence states, and waits out the network switch @slow', async ({
-  browser,
-}) => {
-  const distDir = releasedPath('5d9ce444', 'app');
-  const [port, also] = [library.sparePort(), [library.app().url.replace('http', 'ws')]];
-  const released = await createSignalingServer({ distDir, port, also });
-  try {
-    const context = await browser.newContext({ serviceWorkers: 'block' });
-    const old = await Writer.open(context, `http://localhost:${String(port)}`, 'Old');
-    await old.append('One.');
-    const page = await library.openSpace(await browser.newContext(), { link: await old.shareLink() });
-    await page.evaluate(() => globalThis.space?.whenSynced());
-    const states = () => page.evaluate(() => globalThis.space?.members.map(({ state }) => state));
-    await expect.poll(states).toEqual(['connected']);
-    await page.evaluate(() => {
-      globalThis.space?.presence.setState({ x: 1 });
-      for (let n = 0; n < 200; n++) globalThis.space?.messages.send('chat', n);
-      globalThis.space?.page.insert(4, ' Two.');
-    });
-    await old.shows('One. Two.');
-
-    await page.evaluate(() => {
-      globalThis.space?.network.setOnline(false);
-      globalThis.space?.page.insert(9, ' Three.');
-    });
-    await expect
-      .poll(() => page.evaluate(() => globalThis.space?.status))
-      .toMatchObject({ kept: true, peers: 0 });
-    expect(await old.text()).toBe('One. Two.');
-    await page.evaluate(() => globalThis.space?.network.setOnline(true));
-    await old.shows('One. Two. Three.');
-    expect(old.errors).toEqual([]);
-    await context.close();
-  } finally {
-    await released.close();
-  }
 });

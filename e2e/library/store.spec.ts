@@ -1,14 +1,10 @@
 /** `space.store` in browsers: a bank whose leader is killed, a second tab, and a member of a released version. */
 import type { Page } from '@playwright/test';
 import { commitSeed } from '../../scripts/commit.mjs';
-import { createSignalingServer } from '../../signaling-server/server.ts';
 import { SeededRandom } from '../../src/base/random.ts';
-import { Booker } from '../bookings/booking.ts';
 import { soonStable } from '../bookings/group-tuning.ts';
 import { useLibrary } from './library.ts';
-import { releasedPath } from '../released/unpack.ts';
 import { expect, test } from '../support/test.ts';
-import { Writer } from '../support/writer.ts';
 
 const library = useLibrary();
 
@@ -159,64 +155,3 @@ test('a second tab reads after a token, waits for a lock, and decides once the f
   await second.close();
   expect(await listOf(await library.openSpace(context, { link, store: true }))).toEqual({ page: 2 });
 });
-
-for (const commit of ['5d9ce444', 'c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f', '755f7a18'])
-  test(
-    `a tab of ${commit} decides transactions, follows them as a voter, and still books`,
-    { tag: '@slow' },
-    async ({ browser }) => {
-      const port = library.sparePort();
-      const distDir = releasedPath(commit, 'app');
-      const released = await createSignalingServer({
-        distDir,
-        port,
-        also: [library.app().url.replace('http', 'ws')],
-      });
-      try {
-        const context = await soonStable(await browser.newContext({ serviceWorkers: 'block' }));
-        const old = new Booker(await Writer.open(context, `http://localhost:${String(port)}`, 'Old'), 'Old');
-        const link = await old.writer.shareLink();
-        const open = async () =>
-          library.openSpace(await soonStable(await browser.newContext()), { link, store: true });
-        const ana = await open();
-        await openAccounts(ana);
-        expect((await statusOf(ana)).decider).toMatchObject({ isThisDevice: false, name: 'Old' });
-        // Enough history for a compaction.
-        await ana.evaluate(async () => {
-          for (let n = 0; n < 40; n++)
-            await space!.store.transact(tx => tx.put('large', new Uint8Array(60_000).fill(n)));
-          await space!.store.transact(tx => tx.delete('large'));
-          await space!.store.lock('printer');
-        });
-        const bo = await open();
-        for (const page of [ana, bo]) await hasVoters(page, 3);
-        await Promise.all([startTransfers(ana, 'ana'), startTransfers(bo, 'bo')]);
-
-        // It is away for a while, and comes back as a follower.
-        const away = await old.crash();
-        await Promise.all([ana, bo].map(commitsMore));
-        await away.comeBack();
-        await old.makeSheet('Hall');
-        await old.offer('Friday');
-        await old.book('Friday');
-        await expect(old.wish('Friday')).toContainText('Confirmed');
-        await Promise.all([stopAndAudit(ana, 'ana'), stopAndAudit(bo, 'bo')]);
-
-        // Its own machine has come to the same: a whole number is a version, a tag and a varint.
-        const inOldTab = () =>
-          old.page.evaluate(() => {
-            const stored =
-              globalThis.peerloom?.session.group.client?.peekRange({ from: 'app/', to: 'app0' }, 100) ?? [];
-            const numberIn = (bytes?: Uint8Array) =>
-              bytes?.slice(2).reduceRight((n, byte) => 128 * n + (byte % 128), 0);
-            return Object.fromEntries(
-              stored.map(({ key, value }) => [key.slice('app/'.length), numberIn(value)]),
-            );
-          });
-        await expect.poll(inOldTab).toEqual(await listOf(ana));
-        expect(old.writer.errors).toEqual([]);
-      } finally {
-        await released.close();
-      }
-    },
-  );

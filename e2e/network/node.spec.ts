@@ -12,7 +12,7 @@ import { EncryptedSignals } from '../../src/net/webrtc/encrypted-signals.ts';
 import { newIdentity } from '../../src/net/webrtc/space.testing.ts';
 import { decodeRaftGroupMessage } from '../../src/replica/raft-group/messages.ts';
 import { nobleCrypto } from '../../src/base/crypto.ts';
-import { decodeSyncMessage, encodeSyncMessage, protocolVersion } from '../../src/sync/messages.ts';
+import { decodeSyncMessage, encodeSyncMessage } from '../../src/sync/messages.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
@@ -79,7 +79,7 @@ for (const [dialler, self] of [
       expect(up?.linkId === undefined ? '' : mesh.self > up.linkId ? 'Node' : 'the page').toBe(dialler);
       // Once she has heard who is there, her page shows one more person and beats towards Node.
       const replicaId = replicaIdOf(nobleCrypto, identity.deviceKey, keys.spaceId, 0, 0);
-      const hello = encodeSyncMessage({ type: 'hello', version: protocolVersion, replicaId, heard: true });
+      const hello = encodeSyncMessage({ type: 'hello', replicaId, heard: true });
       expect(mesh.send(up?.linkId ?? '', 'data', hello)).toEqual({ ok: true });
       const neighbour = encodeGossip({ type: 'neighbour', request: 'ask' });
       beat = () => {

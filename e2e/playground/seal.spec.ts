@@ -53,7 +53,7 @@ test('a real space beside the playground stays unchanged, after reloads and unde
   const playground = new PlaygroundPage(await context.newPage());
   playground.page.on(
     'request',
-    request => request.url().endsWith('/mailbox') && mailboxRequests.push(request.url()),
+    request => request.url().includes('/mailbox?') && mailboxRequests.push(request.url()),
   );
   await playground.page.goto(`${server.url}/playground`);
   await playground.ready();

@@ -22,6 +22,7 @@ const releases = [
   { commit: 'faf9f73f', origin: 'http://localhost:18194' },
   { commit: '755f7a18', origin: 'http://localhost:18195' },
   { commit: 'ff654d2c', origin: 'http://localhost:18196' },
+  { commit: '92b35a42', origin: 'http://localhost:18197' },
 ];
 
 /** The `expected.json` of 5d9ce444. */

@@ -1,7 +1,4 @@
-/**
- * What a released version has stored opens whole in today's, and its app meets today's in one room.
- * What is in released/: its README.
- */
+/** What 0.1.0 has stored opens whole. README.md describes the archives. */
 import { cp, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -9,10 +6,8 @@ import { join } from 'node:path';
 import type { BrowserContext } from '@playwright/test';
 import { startLeashedPeer } from '../../headless/leashed.testing.ts';
 import { findChromium, launchArgs } from '../../scripts/chromium.mjs';
-import { createSignalingServer } from '../../signaling-server/server.ts';
 import { chromium } from '../support/browsers.ts';
 import { releasedPath } from './unpack.ts';
-import { freePort } from '../support/server.ts';
 import { everything, tabOf } from '../support/tab.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
@@ -158,68 +153,3 @@ test('the folder of an always-on replica opens, and hands everything to a new de
     await peer.end('SIGKILL');
   }
 });
-
-for (const commit of ['a15199c', 'c81ba9bf', 'c55d35de', 'a7ae960a', 'faf9f73f', '755f7a18'])
-  test(
-    `a tab of release ${commit} and a current one sync both ways, and each sees the other’s acknowledgement`,
-    { tag: commit === 'a15199c' || commit === '755f7a18' ? '@rest' : '@slow' },
-    async ({ browser, startServer }) => {
-      const [todays, earlier] = [await freePort(), await freePort()];
-      const [url, earlierUrl] = [todays, earlier].map(port => `http://localhost:${String(port)}`) as [
-        string,
-        string,
-      ];
-      await startServer(['--origin', url, '--origin', earlierUrl], todays);
-      // Its pages look for others where they come from, and at today's server.
-      const also = [url.replace('http', 'ws')];
-      const app = await createSignalingServer({
-        distDir: releasedPath(commit, 'app'),
-        port: earlier,
-        also,
-      });
-      try {
-        const before = await Writer.open(await browser.newContext(), earlierUrl, 'Before');
-        await before.type('Written before. ');
-        const { hash } = new URL(await before.shareLink());
-        const today = await Writer.open(await browser.newContext(), `${url}/s${hash}`, 'Today');
-        await today.shows('Written before. ');
-        await today.append('Written today.');
-        await expect(before.editor).toContainText('Written today.');
-        await before.append(' And again before.');
-        await today.shows('Written before. Written today. And again before.');
-        for (const writer of [before, today])
-          await expect
-            .poll(async () => (await writer.status()).pill)
-            .toMatchObject({ type: 'together', holding: 2, known: 2 });
-
-        // A card's note is a value in a15199c, and a text in later versions.
-        const note = ({ page }: Writer) => page.getByRole('textbox', { name: 'Note' });
-        const addToNote = async (writer: Writer, words: string): Promise<void> => {
-          await writer.page.getByRole('button', { name: 'Shed' }).click();
-          await note(writer).focus();
-          await writer.page.keyboard.press('ControlOrMeta+End');
-          await writer.page.keyboard.type(words);
-          await writer.page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
-        };
-        await today.page.getByRole('button', { name: 'New document' }).click();
-        await today.page.getByRole('menuitem', { name: 'Board' }).click();
-        await today.page.getByRole('textbox', { name: 'Add a card to To do' }).fill('Shed');
-        await today.page.keyboard.press('Enter');
-        await before.page.getByRole('link', { name: 'Untitled board' }).click();
-        let said = '';
-        for (const [writer, words] of [
-          [before, 'Green.'],
-          [today, ' Two tins.'],
-          [before, ' A ladder.'],
-          [today, ' Soon.'],
-        ] as const) {
-          await addToNote(writer, words);
-          said += words;
-          for (const { page } of [before, today]) await expect(page.locator('.card .note')).toHaveText(said);
-        }
-        expect([...before.errors, ...today.errors]).toEqual([]);
-      } finally {
-        await app.close();
-      }
-    },
-  );

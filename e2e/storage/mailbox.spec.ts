@@ -3,18 +3,14 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext } from '@playwright/test';
-import { createSignalingServer } from '../../signaling-server/server.ts';
 import type { ReplicaId } from '../../src/base/ids.ts';
 import { SeededRandom } from '../../src/base/random.ts';
 import { askToRemove, button, come, person, pressAndFollow, takeLink } from '../access/access-screens.ts';
 import { attach, downloads, sample } from '../documents/attached.ts';
 import { Booker } from '../bookings/booking.ts';
 import { accessStateOf, lockWithout } from '../access/rotation.ts';
-import { releasedPath } from '../released/unpack.ts';
-import { freePort } from '../support/server.ts';
 import { expect, test as base } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
-import { Mailboxes } from '../../signaling-server/mailboxes/mailboxes.ts';
 
 const test = base.extend<{ folder: string }>({
   // An automatic fixture is set up first, so the folder is removed after the servers have stopped.
@@ -95,7 +91,7 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
 
   // If the mailbox answers before the page is drawn, there are no steps to show.
   await bos.route(
-    '**/mailbox',
+    '**/mailbox?*',
     async route => {
       await route.request().frame().getByRole('region', { name: 'Joining' }).waitFor();
       await route.continue();
@@ -276,7 +272,7 @@ test('a second tab, a reload, a host that is away or loses everything, and a ful
   await ana.shows('One. Two. ');
   await leave(second);
   // The upload is cut off by the reload.
-  await ana.page.route('**/mailbox', () => undefined);
+  await ana.page.route('**/mailbox?*', () => undefined);
   await ana.append('Three. ');
   await expect(ana.pill).toContainText('not yet on the server');
   await ana.kept();
@@ -319,7 +315,7 @@ test('closing asks until the mailbox has what was typed, and Share names the fil
   const link = await shareWithMailbox(ana);
   let release = (): void => undefined;
   const released = new Promise<void>(resolve => (release = resolve));
-  await page.route('**/mailbox', route => released.then(() => route.continue()));
+  await page.route('**/mailbox?*', route => released.then(() => route.continue()));
   await ana.append('Two.');
   await ana.kept();
   const [dialog] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })]);
@@ -399,7 +395,7 @@ test('[MAIL14] removing the only copy of a space empties its mailbox, or says th
     await button(ana, 'Remove this space from this device…').click();
     await button(ana, 'Remove it').click();
   };
-  await page.route('**/mailbox', route => route.abort());
+  await page.route('**/mailbox?*', route => route.abort());
   await remove();
   await expect(page.getByText('The server still has this space')).toBeVisible();
   await button(ana, 'Keep it').click();
@@ -464,81 +460,6 @@ test('a device restored from an older backup gets the rest from the mailbox @slo
   await expect.poll(() => fresh.text().catch(() => 'reloading')).toBe('Saved. Later.');
   await leave(fresh);
 });
-
-test('a tab of 5d9ce444 works beside a mailbox, and a newer tab carries its changes there @slow', async ({
-  browser,
-  startServer,
-  folder,
-}) => {
-  const [todays, port] = [await freePort(), await freePort()];
-  const origins = [todays, port].flatMap(one => ['--origin', `http://localhost:${String(one)}`]);
-  const server = await startServer([...origins, '--mailboxes', folder], todays);
-  const distDir = releasedPath('5d9ce444', 'app');
-  const released = await createSignalingServer({ distDir, port, also: [server.url.replace('http', 'ws')] });
-  try {
-    const ana = new Booker(await come(browser, server.url, 'Ana'), 'Ana');
-    await ana.writer.type('New. ');
-    const link = await shareWithMailbox(ana.writer);
-    await ana.makeSheet('Hall');
-    await ana.offer('Boat');
-    await ana.book('Boat');
-    const context = await browser.newContext({ serviceWorkers: 'block' });
-    const old = new Booker(
-      await Writer.open(context, `http://localhost:${String(port)}/s${new URL(link).hash}`, 'Old'),
-      'Old',
-    );
-    await old.writer.shows('New. ');
-    await old.writer.append('Old.');
-    await old.go('Hall');
-    await expect(old.slot('Boat').locator('.owner')).toHaveText(/Ana\s*$/);
-    await expect.poll(() => ana.writer.text()).toBe('New. Old.');
-    await expect(ana.writer.pill).toContainText('on 2 of 2 devices, and on the server');
-    expect(old.writer.errors).toEqual([]);
-    await context.close();
-    await leave(ana.writer);
-    await (await come(browser, link, 'Bo')).shows('New. Old.');
-  } finally {
-    await released.close();
-  }
-});
-
-for (const commit of ['a7ae960a', 'faf9f73f', '755f7a18'])
-  test(`a tab of release ${commit} and a current one take turns in one mailbox @rest`, async ({
-    browser,
-    startServer,
-    folder,
-  }) => {
-    const { url } = await startServer(['--mailboxes', folder]);
-    const released = await createSignalingServer({
-      distDir: releasedPath(commit, 'app'),
-      port: 0,
-      openMailboxes: parts => Mailboxes.open(folder, parts),
-    });
-    try {
-      const ana = await come(browser, url, 'Ana');
-      await ana.type('One.');
-      const { hash } = new URL(await shareWithMailbox(ana));
-      // The servers share only the folder, so the tabs never link.
-      const bo = await come(browser, `http://localhost:${String(released.port)}/s${hash}`, 'Bo');
-      await bo.shows('One.');
-      for (const [writer, reader, words] of [
-        [bo, ana, ' Two.'],
-        [ana, bo, ' Three.'],
-      ] as const) {
-        await writer.append(words);
-        await expect
-          .poll(async () => {
-            for (const { page } of [writer, reader]) await page.evaluate('peerloom.session.mailbox.sync()');
-            return reader.text();
-          })
-          .toContain(words);
-      }
-      await leave(bo, commit === 'a7ae960a' ? 'and in the mailbox' : 'and on the server');
-      await leave(ana);
-    } finally {
-      await released.close();
-    }
-  });
 
 test('an absent member has their latest name, from a meeting or from the server @slow', async ({
   browser,

@@ -1,4 +1,4 @@
-/** Packs in real tabs: on one database, on links, and beside a version without them. */
+/** Packs in real tabs: on one database and on links. */
 import { fill } from '../../bench/age/fill.ts';
 import { createSignalingServer } from '../../signaling-server/server.ts';
 import { releasedPath } from '../released/unpack.ts';
@@ -10,73 +10,9 @@ import { unfold } from '../access/access-screens.ts';
 const distDir = releasedPath('c81ba9bf', 'app');
 const text = 'word '.repeat(230);
 
-/** One batch a key. */
-const typeQuickly = ({ page }: Writer) =>
-  page.evaluate(`(async () => {
-    const { page, driver, replica } = peerloom.session;
-    for (const [at, insert] of [...'${text}'].entries()) {
-      page.edit([{ from: at, to: at, insert }]);
-      await new Promise(done => { const stop = driver.subscribe(() => replica.status().keeping.type === 'kept' && done(stop())); });
-    }
-  })()`);
 const history = ({ page }: Writer, call: string) =>
   page.evaluate(`peerloom.session.runtime.history().then(history => history.${call})`);
 const textOf = ({ page }: Writer) => page.evaluate('globalThis.peerloom?.session.page.text()');
-
-test('a tab of release c81ba9bf gets a space’s whole compressed history from a new device, and is told once it is compacted @slow', async ({
-  browser,
-  startServer,
-}) => {
-  test.slow();
-  const [port, earlierPort] = [await freePort(), await freePort()];
-  const [url, earlierUrl] = [`http://localhost:${String(port)}`, `http://localhost:${String(earlierPort)}`];
-  await startServer(['--origin', url, '--origin', earlierUrl], port);
-  const app = await createSignalingServer({ distDir, port: earlierPort, also: [url.replace('http', 'ws')] });
-  const soon = { timeout: 60_000 };
-  try {
-    const profile = await browser.newContext();
-    const first = await Writer.open(profile, url, 'Ana');
-    const link = await first.shareLink();
-    await typeQuickly(first);
-    const second = await Writer.open(profile, link);
-    await expect.poll(() => history(first, 'log.directory.packs.size'), soon).toBeGreaterThan(0);
-    await first.page.close();
-
-    const guest = await Writer.open(await browser.newContext(), link, 'Bo');
-    await expect.poll(async () => (await second.status()).pill, soon).toMatchObject({ holding: 2, known: 2 });
-    await expect.poll(() => history(guest, 'log.directory.unsigned.size'), soon).toBe(0);
-    await second.page.close();
-    await guest.page.reload();
-    await guest.ready();
-    expect(await history(guest, 'log.directory.packs.size')).toBeGreaterThan(0);
-
-    const before = await Writer.open(
-      await browser.newContext(),
-      `${earlierUrl}/s${new URL(link).hash}`,
-      'Cy',
-    );
-    await expect
-      .poll(async () => (await before.status()).peers, soon)
-      .toMatchObject([{ ahead: 0, behind: 0 }]);
-    expect(await textOf(before)).toBe(text);
-
-    const founder = await Writer.open(profile, link);
-    await history(founder, 'compact()');
-    await expect(before.page.getByText('Reload to update: this space was compacted')).toBeVisible(soon);
-    await before.append('end');
-    await expect.poll(() => textOf(founder), soon).toBe(`${text}end`);
-    await Promise.all([before.page.close(), guest.page.close()]);
-
-    await founder.page.reload();
-    await founder.ready();
-    const late = await (await browser.newContext()).newPage();
-    await late.goto(`${earlierUrl}/s${new URL(link).hash}`);
-    await expect.poll(() => late.locator('body').ariaSnapshot(), soon).toContain('Reload to update');
-    expect([...founder.errors, ...guest.errors]).toEqual([]);
-  } finally {
-    await app.close();
-  }
-});
 
 test(
   'a profile of c81ba9bf is packed, and its tab that is still open asks to be reloaded',

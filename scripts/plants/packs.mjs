@@ -60,10 +60,6 @@ export const packPlants = [
     history('signatures'),
     ['context.verify(deviceKey, one)', 'true'],
   ),
-  plant('PACK5', 'packs-for-everybody', 3, 'a version without packs is sent packs', history('sender'), [
-    'port.acceptsPacks(link)',
-    'true',
-  ]),
   plant(
     'PACK6',
     'later-packs-skipped',

@@ -70,14 +70,11 @@ const PERMISSIONS = [
   .join(', ');
 
 /**
- * A page has no embedder policy. Its content policy already refuses whatever comes from another
- * origin, and a cross-origin isolated page cannot use the process that Chromium keeps ready: it waits
- * for a new one at each opening. Cached pages of older versions have the policy, and start only
- * Workers that have it too.
+ * `also`: origins of other signaling servers that the page may use, as sockets and as http.
+ *
+ * There is no embedder policy. The content policy already refuses whatever comes from another origin, and a
+ * cross-origin isolated page cannot use the process that Chromium keeps ready.
  */
-export const assetHeaders: OutgoingHttpHeaders = { 'cross-origin-embedder-policy': 'require-corp' };
-
-/** `also`: origins of other signaling servers that the page may use, as sockets and as http. */
 export function securityHeaders(
   host: string | undefined,
   tls: boolean,

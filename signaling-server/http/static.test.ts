@@ -213,12 +213,9 @@ describe('static files', () => {
     }
   });
 
-  test('pages are not cross-origin isolated, but those of older versions can start their Workers', async () => {
-    const server = await started();
-    const policyOf = async (path: string) =>
-      (await ask(server, path)).headers['cross-origin-embedder-policy'];
-    expect(await policyOf('/')).toBeUndefined();
-    expect(await policyOf('/assets/main-abc123.js')).toBe('require-corp');
+  test('pages are not cross-origin isolated', async () => {
+    const { headers } = await ask(await started(), '/');
+    expect(headers['cross-origin-embedder-policy']).toBeUndefined();
   });
 
   test('without a build the page says what to do, and health still answers', async () => {

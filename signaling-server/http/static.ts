@@ -16,7 +16,7 @@ import { TLSSocket } from 'node:tls';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { PageSettings } from './page-settings.ts';
-import { assetHeaders, securityHeaders } from './headers.ts';
+import { securityHeaders } from './headers.ts';
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
@@ -174,7 +174,6 @@ export class StaticFiles {
     const etag = `"${content.hash}${gzipped ? '-gz' : ''}"`;
     const headers: OutgoingHttpHeaders = {
       ...security,
-      ...(hashed ? assetHeaders : {}),
       'content-type': type,
       'cache-control': hashed ? 'public, max-age=31536000, immutable' : 'no-cache',
       etag,

@@ -316,7 +316,7 @@ describe('what it tells', () => {
     try {
       expect((await ask(server, '/healthz')).body.toString()).toContain('"draining":true');
       expect((await ask(server, '/readyz')).status).toBe(503);
-      const upload = ask(server, '/mailbox', { method: 'POST' });
+      const upload = ask(server, '/mailbox?protocol=2', { method: 'POST' });
       const peer = await harness.joined(server, alice);
       expect((await ask(server, '/none.js')).status).toBe(404);
       vi.advanceTimersByTime(200);

@@ -32,7 +32,7 @@ const host = async (limits: Partial<ServerLimits> = {}): Promise<number> =>
   (await harness.started({ limits, warn, openMailboxes: parts => Mailboxes.open(location, parts) })).port;
 const kB = (count: number): Buffer => randomBytes(1024 * count);
 const post = (port: number, body: Uint8Array<ArrayBuffer>, headers = {}) =>
-  fetch(`http://127.0.0.1:${String(port)}/mailbox`, { method: 'POST', body, headers });
+  fetch(`http://127.0.0.1:${String(port)}/mailbox?protocol=2`, { method: 'POST', body, headers });
 const main = ['--import', 'tsx', 'signaling-server/main.ts', '--host', '127.0.0.1', '--no-stun'];
 
 describeStores(usePostgres(), newStore => {

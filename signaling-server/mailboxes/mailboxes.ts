@@ -6,6 +6,7 @@ import { createPublicKey, verify } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fromHex } from '../../src/base/bytes.ts';
+import { protocolVersion } from '../../src/base/protocol-version.ts';
 import { isWeakKey } from '../../src/base/weak-keys.ts';
 import { admit, pageOf } from '../../src/services/mailbox/admission.ts';
 import { mailboxNameOf, mayPut } from '../../src/services/mailbox/keys.ts';
@@ -22,7 +23,7 @@ import {
   type Refusal,
   keptDaysHeader,
   limitHeader,
-  protocolVersion,
+  mailboxPath,
   versionHeader,
 } from '../../src/services/mailbox/messages.ts';
 import type { MailboxHost, MailboxParts, StoreMarkers, StoreSettings } from '../server.ts';
@@ -148,6 +149,13 @@ export class Mailboxes implements MailboxHost {
   }
 
   async serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void> {
+    if (request.url !== `/${mailboxPath}`) {
+      this.#parts.metrics.add('requestsRefused', 'mailbox: other-version');
+      // After a 5xx, a client of any version keeps its changes and tries again.
+      const headers = { [versionHeader]: protocolVersion, 'access-control-expose-headers': versionHeader };
+      response.writeHead(503, headers).end();
+      return;
+    }
     const { limits, nowMs } = this.#parts;
     let spent = 0;
     let isMemoryFull = false;
@@ -172,8 +180,7 @@ export class Mailboxes implements MailboxHost {
       [limitHeader]: Math.floor(limits.mailboxMegabytes * megabyte),
       [fileLimitHeader]: Math.floor(limits.mailboxFileMegabytes * megabyte),
       [keptDaysHeader]: limits.mailboxDays,
-      [versionHeader]: protocolVersion,
-      'access-control-expose-headers': `${fileLimitHeader}, ${keptDaysHeader}, ${versionHeader}, ${limitHeader}`,
+      'access-control-expose-headers': `${fileLimitHeader}, ${keptDaysHeader}, ${limitHeader}`,
     });
     response.end(body);
     await closed;

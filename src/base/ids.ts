@@ -84,15 +84,8 @@ export function decisionRecordIdOf(crypto: Crypto, spaceId: SpaceId): DocumentId
   return hashedId(crypto, 'peerloom/decision-record', [fromHex(spaceId)]) as DocumentId;
 }
 
-/**
- * A catalogue entry that only versions without access lists show: it tells their tabs to reload
- * (src/space/access/older-tabs.ts).
- */
-export const accessListNote = '10c'.padEnd(32, '0') as DocumentId;
-/** The same, for versions that know access lists but no admins. */
-export const adminNote = '10d'.padEnd(32, '0') as DocumentId;
-/** The same for versions without packs, in a compacted space. */
-export const compactionNote = '10e'.padEnd(32, '0') as DocumentId;
+/** Catalogue entries that versions up to 1.5 wrote at a key rotation or a compaction. They name no document. */
+export const noticeEntryIds = ['10c', '10d', '10e'].map(id => id.padEnd(32, '0') as DocumentId);
 
 /** `random`: 16 bytes. Two documents that are made at once are two, no matter who makes them. */
 export function newDocumentId(random: Uint8Array): DocumentId {

@@ -174,11 +174,6 @@ export const merkleKeysMax = 16 * 1024;
 export const merkleAnswerBytesMax = 512 * 1024;
 
 /**
- * Bytes of a text that is shown to a newcomer, in UTF-8; of a longer text, its beginning is shown.
- */
-export const previewBytesMax = 512 * 1024;
-
-/**
  * Notices that are kept to be passed on, that wait for a record, or whose signatures are being
  * checked: enough for the largest space.
  */

@@ -17,14 +17,14 @@ const golden: readonly (readonly [string, string])[] = [
   ['ack', 'c4040302010100'],
   [
     'gossip',
-    'c5010097010114440e721da87af9a5fa7af29d66d46aac020b000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f02015e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e03416e61070201020200010203ababababeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeee',
+    'c5010094010214440e721da87af9a5fa7af29d66d46aac020b000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f02015e5e5e5e5e5e5e5e5e5e5e5e5e5e5e5e03416e61070200010203ababababeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeeee',
   ],
   ['compare', 'c6020100000002000000030000000000008000'],
   ['share', 'c7020200030102abababababababababababababababab80015a'],
   ['neighbour', 'c80100'],
 ];
 
-test('[MEM40] the bytes of version 1 are what they were', () => {
+test('[MEM40] the bytes are those of docs/protocols/membership.md', () => {
   expect(
     samples.map(({ message, rumours }) => [message.type, toHex(encodeGossip(message, rumours))]),
   ).toEqual(golden);
@@ -54,7 +54,7 @@ test('[MEM41] a record that is short, long, of another version or in another ord
   for (let length = 0; length < signedRecord.length; length++)
     expect(refused(signedRecord.subarray(0, length))).toBe(false);
   expect(refused(concatBytes(signedRecord, Uint8Array.of(0)))).toBe(false);
-  expect(refused(concatBytes(Uint8Array.of(2), signedRecord.subarray(1)))).toBe(false);
+  expect(refused(concatBytes(Uint8Array.of(1), signedRecord.subarray(1)))).toBe(false);
   const swapped = { ...record, neighbours: record.neighbours.toReversed() };
   expect(refused(concatBytes(encodeRecord(swapped), new Uint8Array(64)))).toBe(false);
 });

@@ -18,8 +18,6 @@ export interface MembershipConfig {
   readonly logIncarnation: number;
   /** 32 hex digits, new at each start. The signaling server knows us by it, and others dial it. */
   readonly session: string;
-  /** Protocol versions that this replica speaks, ascending. */
-  readonly versions: readonly number[];
   readonly profile: Profile;
   readonly crypto: Crypto;
   readonly clock: Clock;

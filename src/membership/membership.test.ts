@@ -337,7 +337,6 @@ test('[MEM43] signatures come in any order, and one that fails is asked for agai
     slot: 0,
     logIncarnation: 0,
     session: '1'.repeat(32),
-    versions: [1],
     profile: { name: 'Ana', colour: 1, role: 'editor', visible: true },
     crypto: nobleCrypto,
     clock: { monotonicMs: () => nowMs, wallMs: () => nowMs },

@@ -117,7 +117,6 @@ export class OwnRecord {
       slot: config.slot,
       logIncarnation: config.logIncarnation,
       session: config.session,
-      versions: config.versions,
       neighbours: [...new Set(Array.from(active(), prefixOf))].sort().slice(0, neighboursMax),
     };
     const farewellRecord = { ...record, incarnation: this.#incarnation + 1, present: false, neighbours: [] };

@@ -10,16 +10,10 @@
 import { concatBytes, utf8 } from '../base/bytes.ts';
 import { decode, Writer, type Decoded, type Reader } from '../base/codec.ts';
 import { idBytes, replicaIdOf, type ReplicaId, type SpaceId } from '../base/ids.ts';
-import {
-  counterMax,
-  linkVersionsMax,
-  memberNameBytesMax,
-  neighboursMax,
-  tabIndexMax,
-} from '../base/limits.ts';
+import { counterMax, memberNameBytesMax, neighboursMax, tabIndexMax } from '../base/limits.ts';
 import type { Crypto } from '../base/ports.ts';
 
-const version = 1;
+const version = 2;
 const label = utf8('peerloom/member/1');
 export const deviceKeyBytes = 32;
 export const signatureBytes = 64;
@@ -63,8 +57,6 @@ export interface MemberRecord extends Profile {
   readonly logIncarnation: number;
   /** 32 hex digits, random at each start. Others discover it and dial it under this name. */
   readonly session: string;
-  /** Protocol versions that it speaks, ascending. */
-  readonly versions: readonly number[];
   /** Prefixes of the members that it has links with and listens to, ascending. */
   readonly neighbours: readonly string[];
 }
@@ -74,8 +66,7 @@ export function encodeRecord(record: MemberRecord): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(version).id(record.replicaId).varUint(record.incarnation);
   writer.byte(Number(record.present) + 2 * Number(record.visible) + 4 * roles.indexOf(record.role));
   writer.bytes(record.deviceKey).varUint(record.slot).varUint(record.logIncarnation).id(record.session);
-  writer.varString(record.name).byte(record.colour).varUint(record.versions.length);
-  for (const spoken of record.versions) writer.varUint(spoken);
+  writer.varString(record.name).byte(record.colour);
   writer.varUint(record.neighbours.length);
   for (const prefix of record.neighbours) writer.id(prefix);
   return writer.finish();
@@ -135,7 +126,6 @@ function readRecord(reader: Reader): MemberRecord {
   const name = reader.varString(memberNameBytesMax);
   const colour = reader.byte();
   if (colour < 1 || colour > 12) reader.fail('unknown colour');
-  const versions = readAscending(reader, linkVersionsMax, () => reader.varUint(counterMax));
   const neighbours = readAscending(reader, neighboursMax, () => reader.id(prefixBytes));
   return {
     replicaId,
@@ -149,7 +139,6 @@ function readRecord(reader: Reader): MemberRecord {
     session,
     name,
     colour,
-    versions,
     neighbours,
   };
 }

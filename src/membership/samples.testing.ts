@@ -21,7 +21,6 @@ export const record: MemberRecord = {
   session: '5e'.repeat(16),
   name: 'Ana',
   colour: 7,
-  versions: [1, 2],
   neighbours: ['00010203', 'abababab'],
 };
 export const signedRecord = concatBytes(encodeRecord(record), new Uint8Array(signatureBytes).fill(0xee));

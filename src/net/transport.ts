@@ -7,13 +7,19 @@
  * either lane may be lost when a link is cut, so the layers above must not rely on arrival: sync
  * exchanges clocks again.
  */
-import type { ReplicaId } from '../base/ids.ts';
+import type { DeviceId, ReplicaId } from '../base/ids.ts';
 
 export type LinkId = string;
 export type Lane = 'control' | 'data';
 
 /** Messages that begin with e0 to ef are not for the replica: files, clusters (ed), and transient ones (ef). */
 export const isFileMessage = (bytes: Uint8Array): boolean => (bytes[0] ?? 0) >> 4 === 0xe;
+
+/** What the hello of a refused session has claimed. Nothing has proven it. */
+export interface OtherVersion {
+  readonly version: number;
+  readonly deviceId: DeviceId;
+}
 
 export type TransportEvent =
   /**
@@ -38,6 +44,8 @@ export type TransportEvent =
    * elsewhere; or that session has gone.
    */
   | { readonly type: 'copy'; readonly session: LinkId; readonly isThere: boolean }
+  /** This session speaks another protocol version, and is not dialled again. Without `peer`, it has gone. */
+  | { readonly type: 'other-version'; readonly session: LinkId; readonly peer: OtherVersion | undefined }
   | { readonly type: 'signaling'; readonly state: SignalingState };
 
 export type SignalingState = 'connecting' | 'connected' | 'unreachable' | 'off';

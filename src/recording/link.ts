@@ -47,9 +47,7 @@ export function linkTo({ experiment, atMs, hash }: Linked): string {
   const deflated = deflateSync(writer.finish(), { level: 9 });
   const sum = new Uint8Array(4);
   new DataView(sum.buffer).setUint32(0, crc32c(deflated));
-  const isFirst =
-    experiment.rules.protocol === undefined && experiment.steps.every(({ type }) => type !== 'ask');
-  return toBase64Url(concatBytes(Uint8Array.of(isFirst ? 1 : versionMax), sum, deflated));
+  return toBase64Url(concatBytes(Uint8Array.of(versionMax), sum, deflated));
 }
 
 export function openLink(fragment: string): OpenedLink {

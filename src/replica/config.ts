@@ -46,17 +46,10 @@ export interface ReplicaConfig {
   /** As `MembershipConfig` has it. */
   readonly detectorFrom?: MembershipConfig['detectorFrom'];
   /**
-   * Trades a little delay of bookkeeping for fewer messages, transactions and timers (SYNC130, SYNC131).
-   * Tabs and Node members do; the Lab does not, so that it shows each message by itself.
-   */
-  readonly coalesces?: boolean;
-  /**
    * The port `commit` accepts a request before it has answered the one before (SYNC132). A tab's does, since
    * a busy page receives the answers late.
    */
   readonly pipelines?: boolean;
-  /** Its owner gives it a `History` once the log is long, or a pack has come. Peers may then send packs. */
-  readonly packs?: boolean;
   /** Trace events are built only if somebody listens. `all`: for each batch of a pack too. */
   readonly traced?: boolean | 'all';
 }

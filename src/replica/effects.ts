@@ -3,7 +3,7 @@ import type { DocumentId, ReplicaId } from '../base/ids.ts';
 import type { TraceEvent } from '../base/trace.ts';
 import type { DocumentChange } from '../crdt/document/messages.ts';
 import type { TextChange } from '../crdt/text/messages.ts';
-import type { Lane, LinkId, SignalingState } from '../net/transport.ts';
+import type { Lane, LinkId, OtherVersion, SignalingState } from '../net/transport.ts';
 import type { BatchKey, CommitResult, ScrubStep, StoreTransaction } from '../storage/store.ts';
 import type { RaftGroupEvent } from './raft-group/config.ts';
 
@@ -64,6 +64,8 @@ export type Input =
   | { readonly type: 'met'; readonly session: LinkId; readonly isMet: boolean }
   /** As `TransportEvent` has it. */
   | { readonly type: 'copy'; readonly session: LinkId; readonly isThere: boolean }
+  /** As `TransportEvent` has it. */
+  | { readonly type: 'other-version'; readonly session: LinkId; readonly peer: OtherVersion | undefined }
   /** The switch of the whole tab, or the browser's own state. */
   | { readonly type: 'online'; readonly online: boolean; readonly isLocalOnly?: boolean }
   | { readonly type: 'link-switched'; readonly peer: ReplicaId; readonly on: boolean };

@@ -50,6 +50,11 @@ export function handleInput(wiring: Wiring, view: ReplicaView, input: Input): vo
       if (input.isThere) view.group?.copied();
       output.emit({ type: 'status-changed' });
       break;
+    case 'other-version':
+      if (input.peer === undefined) connection.otherVersions.delete(input.session);
+      else connection.otherVersions.set(input.session, input.peer);
+      output.emit({ type: 'status-changed' });
+      break;
     case 'committed':
       wiring.committed(input);
       break;

@@ -29,13 +29,8 @@ import {
 } from '../sync/batch.ts';
 import { certificateFor } from '../sync/certificate.ts';
 import { nobleCrypto } from '../base/crypto.ts';
-import {
-  decodeSyncMessage,
-  encodeSyncMessage,
-  protocolVersion,
-  rootBytes,
-  type SyncMessage,
-} from '../sync/messages.ts';
+import { unbundled } from '../sync/bundle.ts';
+import { decodeSyncMessage, encodeSyncMessage, rootBytes, type SyncMessage } from '../sync/messages.ts';
 import { SeededRandom } from '../base/random.ts';
 import { decodeGossip, encodeGossip, isGossip } from '../membership/codec.ts';
 import type { GossipMessage } from '../membership/messages.ts';
@@ -111,7 +106,7 @@ export class Lone {
   #busy = false;
 
   /** `isAlone`: until the test calls `peerNetwork`. */
-  constructor({ device = 0, tabIndex = 0, stored = nothing, isAlone = false, coalesces = false } = {}) {
+  constructor({ device = 0, tabIndex = 0, stored = nothing, isAlone = false } = {}) {
     const { deviceKey, sealingKey } = deviceOf(device);
     this.#deviceKey = deviceKey;
     this.replica = new Replica(
@@ -127,7 +122,6 @@ export class Lone {
         random: new SeededRandom('lone'),
         session: '10'.repeat(16),
         traced: true,
-        ...(coalesces && { coalesces }),
       },
       stored,
     );
@@ -198,7 +192,7 @@ export class Lone {
   /** A link comes up and its peer sends its hello. */
   attachNetwork(linkId: LinkId, replicaId: ReplicaId): void {
     this.step({ type: 'link-up', linkId });
-    this.receive(linkId, { type: 'hello', version: protocolVersion, replicaId, heard: true });
+    this.receive(linkId, { type: 'hello', replicaId, heard: true });
     this.neighbour(linkId);
   }
   /** A peer that has met us asks to be a neighbour, and becomes one. */
@@ -218,7 +212,7 @@ export class Lone {
     });
     this.pass(gatherMs + 20);
   }
-  clockOf(linkId: LinkId, clock: ReadonlyVectorClock, root = new Uint8Array(rootBytes)): void {
+  clockOf(linkId: LinkId, clock: ReadonlyVectorClock, root = new Uint8Array(rootBytes).fill(1)): void {
     this.receive(linkId, { type: 'clock', partial: false, asks: false, clock, root });
   }
   sentOf<T extends SyncMessage['type']>(type: T, linkId?: LinkId): Extract<SyncMessage, { type: T }>[] {
@@ -281,7 +275,7 @@ export class Lone {
         break;
       }
       case 'send':
-        this.#note(effect.linkId, effect.bytes);
+        for (const bytes of unbundled(effect.bytes)) this.#note(effect.linkId, bytes);
         break;
       case 'drop-link':
         this.drops.push({ linkId: effect.linkId, reason: effect.reason });

@@ -20,6 +20,7 @@ import type { Verification } from './disk/snapshot-proof.ts';
 import type { History } from './history/history.ts';
 import type { InboxUsage } from './log/inbox.ts';
 import type { Gate } from './access/gate.ts';
+import { otherVersionsOf, type OtherVersions } from './peers/other-versions.ts';
 import type { Wiring } from './wiring.ts';
 import type { Member } from './peers/members.ts';
 import { deriveStatus, type SyncStatus } from './status.ts';
@@ -221,6 +222,10 @@ export class ReplicaView {
    */
   get hasCopy(): boolean {
     return this.#wiring.connection.copies.size > 0;
+  }
+
+  get otherVersions(): OtherVersions {
+    return otherVersionsOf(this.#wiring.connection.otherVersions.values());
   }
 
   /** Devices that have signed two batches with one number, and ours while a copy of it is connected. */

@@ -39,7 +39,6 @@ export class Ring {
         nowMs: () => this.nowMs,
         isCrowd: () => true,
         neighbours: () => Array.from(this.nodes[self]?.links ?? [], idOf),
-        hasTrees: () => true,
         roundTripMsTo: () => undefined,
         send: (peer, message) => {
           this.#send(self, Number.parseInt(peer, 16), message);

@@ -12,7 +12,7 @@
 import { assert } from '../base/assert.ts';
 import type { ReplicaId } from '../base/ids.ts';
 import { HybridLogicalClock } from '../clocks/hybrid-logical-clock.ts';
-import type { LinkId, SignalingState } from '../net/transport.ts';
+import type { LinkId, OtherVersion, SignalingState } from '../net/transport.ts';
 import type { StoredSpace } from '../storage/store.ts';
 import { BatchLog } from '../sync/batch-log.ts';
 import { MerkleTree } from '../sync/merkle-tree.ts';
@@ -43,6 +43,8 @@ interface Connection {
   signaling: SignalingState;
   /** Sessions that run on a copy of our store. */
   readonly copies: Set<LinkId>;
+  /** By session. */
+  readonly otherVersions: Map<LinkId, OtherVersion>;
 }
 
 /** Fills a new replica from a snapshot or from packs, in place of `Loader.load`. */
@@ -70,6 +72,7 @@ export class Wiring {
     isLocalOnly: false,
     signaling: 'connecting',
     copies: new Set(),
+    otherVersions: new Map(),
   };
   /** Once the log is long. It replaces the scrub and the Merkle tree of the write queue. */
   history: History | undefined;
@@ -112,7 +115,6 @@ export class Wiring {
       isOwn: batch => this.ownLog.has(batch),
       nameOf: batch => this.log.nameOf(batch),
       history: () => this.history,
-      coalesces: config.coalesces,
       pipelines: config.pipelines,
     });
     this.carets = new Carets(documentId => this.delivery.documents.text(documentId));
@@ -195,8 +197,6 @@ export class Wiring {
       history: () => this.history,
       isUnpacking: peer => this.inbox.packs.some(({ from }) => from === peer),
       verifyingBytes: () => this.inbox.verifyingBytes,
-      // A restricted space serves no unsigned previews: a reader could forge them.
-      textOf: documentId => (this.config.gate ? undefined : this.delivery.documents.contentsOf(documentId)),
       ...this.output,
     });
     if (this.#isOpen) this.#announcePresence();
@@ -223,7 +223,6 @@ export class Wiring {
       deviceKey: config.device.deviceKey,
       deviceId: devices.ownId,
       gate: config.gate,
-      coalesces: config.coalesces,
       deviceOf: peer => devices.owners.get(peer),
       keyOf: peer => devices.keyOf(peer),
       reached: () => {

@@ -12,9 +12,6 @@ export type {
   NewLock,
   Offer,
   LockSigner,
-  // Earlier names, kept for compatibility.
-  EditingLink as GoodLink,
-  LockSigner as Signed,
 } from './access/api.ts';
 export type { FileLeftOut, Mailbox, MailboxFailure, MailboxStatus } from './mailbox/mailbox.ts';
 export type { SpaceOptions } from './options.ts';

@@ -4,14 +4,14 @@
  */
 import { checkType } from '../base/arguments.ts';
 import { invitationOf } from './link.ts';
-import { checkOptions, type DeclaredOptions, type SpaceOptions } from './options.ts';
+import { checkOptions, type SpaceOptions } from './options.ts';
 import { Space } from './space.ts';
 import { openInstance } from './tab/instances.ts';
 import { openInPage } from './tab/open-in-page.ts';
 
 export * from './exports.ts';
 /** The options of `openSpace`. */
-export type OpenOptions = DeclaredOptions<BrowserOptions>;
+export type OpenOptions = BrowserOptions;
 
 interface BrowserOptions extends SpaceOptions {
   /**

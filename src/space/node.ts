@@ -5,14 +5,14 @@
 import { checkType } from '../base/arguments.ts';
 import { spaceIdOf } from './access/opening.ts';
 import { invitationOf } from './link.ts';
-import { checkOptions, type DeclaredOptions, type SpaceOptions } from './options.ts';
+import { checkOptions, type SpaceOptions } from './options.ts';
 import { openInFolder } from './process/open-in-folder.ts';
 import { Space } from './space.ts';
 
 export * from './exports.ts';
 
 /** The options of `openSpace`. */
-export type OpenOptions = DeclaredOptions<NodeOptions>;
+export type OpenOptions = NodeOptions;
 
 interface NodeOptions extends SpaceOptions {
   /**

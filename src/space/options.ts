@@ -30,13 +30,6 @@ export interface SpaceOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** `Options` as a program's own variables have them. `openSpace` itself takes the exact type. */
-export type DeclaredOptions<Options> = Omit<Options, 'mailbox'> & {
-  /** `true`, `false` or `'if-on'`. It is untyped here, since some programs read it as a boolean. */
-  // oxlint-disable-next-line typescript/no-explicit-any
-  readonly mailbox?: any;
-};
-
 const isUrl = (value: unknown, scheme: RegExp): boolean =>
   typeof value === 'string' && URL.canParse(value) && scheme.test(new URL(value).protocol);
 

@@ -22,6 +22,7 @@ import type { MailboxService } from './services/mailbox.ts';
 import { useNames, type NamesService } from './services/names.ts';
 import { SpaceDocument } from './space-document.ts';
 import { SpaceText } from './space-text.ts';
+import { warnOfOtherVersions } from './services/versions.ts';
 import { spaceStatusOf, type SpaceStatus } from './status.ts';
 import type { StoreConnection, WaitOptions } from './store/connection.ts';
 import type { Store } from './store/store.ts';
@@ -153,6 +154,7 @@ export class Space {
       signal?.throwIfAborted();
       const network = new Network(runtime);
       const names = useNames(runtime);
+      warnOfOtherVersions(runtime, line => console.warn(line));
       // Services that write are added after recovery.
       await runtime.start();
       signal?.throwIfAborted();
@@ -315,8 +317,8 @@ export class Space {
   }
 
   /**
-   * Makes every device drop the signatures inside packs, which are most of a long history's bytes. Versions
-   * without packs must then update. Rejects unless this device founded the space, or is an admin that has
+   * Makes every device drop the signatures inside packs, which are most of a long history's bytes.
+   * Rejects unless this device founded the space, or is an admin that has
    * signed an access list.
    */
   async compact(): Promise<void> {
@@ -327,7 +329,10 @@ export class Space {
   get status(): SpaceStatus {
     const sync = this.runtime.replica.status();
     const { mesh, servers } = this.runtime.platform.network;
+    const { mustUpdate, outdated } = this.runtime.replica.otherVersions;
     const status = spaceStatusOf(sync, {
+      mustUpdate: mustUpdate || this.#mailbox?.status.failure === 'must-update',
+      outdated: outdated.map(deviceId => ({ deviceId, name: this.#names.names.get(deviceId)?.name })),
       mustReopen: this.#mustReopen,
       removed: this.runtime.locks.isRemoved,
       synced: this.#synced.holds(sync),

@@ -31,7 +31,7 @@ export interface SpaceStatus {
   readonly copies: { readonly holding: number; readonly known: number };
   /**
    * `off`: offline, or no server was named. `unreachable`: no signaling server answers. Existing
-   * connections stay, but nobody new is found. /
+   * connections stay, but nobody new is found.
    */
   readonly signaling: 'connecting' | 'connected' | 'unreachable' | 'off';
   /**
@@ -44,6 +44,13 @@ export interface SpaceStatus {
    * others do not accept them. `locks.state.leftOut` says who signed that list.
    */
   readonly removed: boolean;
+  /**
+   * A peer or the mailbox has a newer protocol version, and refuses this one. Edits are stored, and are sent
+   * after the update.
+   */
+  readonly mustUpdate: boolean;
+  /** The devices that are online with an older protocol version. They sync again once they are updated. */
+  readonly outdated: readonly { readonly deviceId: string; readonly name: string | undefined }[];
 }
 
 /** @internal */
@@ -55,7 +62,10 @@ export function spaceStatusOf(
     synced,
     hasServers,
     isExpecting,
-  }: Record<'mustReopen' | 'removed' | 'synced' | 'hasServers' | 'isExpecting', boolean>,
+    mustUpdate,
+    outdated,
+  }: Pick<SpaceStatus, 'mustReopen' | 'removed' | 'synced' | 'mustUpdate' | 'outdated'> &
+    Record<'hasServers' | 'isExpecting', boolean>,
 ): SpaceStatus {
   const { peers, keeping, copies, signaling } = status;
   const refused = keeping.type === 'not-kept' ? keeping.reason : undefined;
@@ -71,5 +81,7 @@ export function spaceStatusOf(
     signaling: hasServers ? signaling : 'off',
     mustReopen,
     removed,
+    mustUpdate,
+    outdated: Object.freeze(outdated),
   });
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { concatBytes, toHex } from '../base/bytes.ts';
-import type { BatchId, DocumentId, ReplicaId } from '../base/ids.ts';
+import type { BatchId, ReplicaId } from '../base/ids.ts';
 import { counterMax, presenceBytesMax } from '../base/limits.ts';
 import { decodeSyncMessage, encodeSyncMessage, type SyncMessage } from './messages.ts';
 
@@ -12,12 +12,11 @@ const clock = new Map([
 ]);
 
 const ids = fc.uint8Array({ minLength: 16, maxLength: 16 }).map(bytes => toHex(bytes) as ReplicaId);
-const documentIds = ids.map(id => id as string as DocumentId);
 const clocks = fc
   .array(fc.tuple(ids, fc.integer({ min: 1, max: counterMax })), { maxLength: 6 })
   .map(entries => new Map(entries));
 const messages: fc.Arbitrary<SyncMessage> = fc.oneof(
-  fc.record({ type: fc.constant('hello' as const), version: fc.nat(), replicaId: ids, heard: fc.boolean() }),
+  fc.record({ type: fc.constant('hello' as const), replicaId: ids, heard: fc.boolean() }),
   fc.record({
     type: fc.constant('clock' as const),
     partial: fc.constant(true),
@@ -50,11 +49,9 @@ const messages: fc.Arbitrary<SyncMessage> = fc.oneof(
     type: fc.constantFrom('have' as const, 'graft' as const),
     keys: fc.uniqueArray(ids).map(keys => [...keys].sort()),
   }),
-  fc.constant({ type: 'prune' as const }),
-  fc.record({ type: fc.constant('ahead' as const), byMs: fc.nat() }),
+  fc.record({ type: fc.constant('prune' as const), author: ids }),
   fc.record({ type: fc.constant('end' as const), more: fc.boolean() }),
   fc.record({ type: fc.constant('presence' as const), update: fc.uint8Array() }),
-  fc.record({ type: fc.constant('look' as const), documentId: documentIds }),
   fc.record({
     type: fc.constant('heads' as const),
     asks: fc.boolean(),
@@ -66,16 +63,11 @@ const messages: fc.Arbitrary<SyncMessage> = fc.oneof(
       .map(some => some.map(bytes => toHex(bytes) as BatchId)),
   }),
   fc.record({ type: fc.constant('lacking' as const), goesOn: fc.boolean(), from: clocks }),
-  fc.record({
-    type: fc.constant('shown' as const),
-    documentId: documentIds,
-    text: fc.string({ unit: 'grapheme' }),
-  }),
 );
 
-describe('released bytes', () => {
+describe('bytes', () => {
   test.each<[SyncMessage, string]>([
-    [{ type: 'hello', version: 3, replicaId: c, heard: true }, `0103${c}01`],
+    [{ type: 'hello', replicaId: c, heard: true }, `01${c}01`],
     [
       { type: 'clock', partial: false, asks: true, clock, root: new Uint8Array(16).fill(5) },
       `030202${a}01${c}ac02${'05'.repeat(16)}`,
@@ -88,9 +80,7 @@ describe('released bytes', () => {
     [{ type: 'push', batch: Uint8Array.of(1, 2, 3) }, '0a03010203'],
     [{ type: 'have', keys: [a, c] }, `0b02${a}${c}`],
     [{ type: 'graft', keys: [c] }, `0c01${c}`],
-    [{ type: 'prune' }, '0d'],
     [{ type: 'prune', author: 'ab'.repeat(16) as ReplicaId }, `0d${'ab'.repeat(16)}`],
-    [{ type: 'ahead', byMs: 300 }, '0eac02'],
     [{ type: 'batches', batches: [Uint8Array.of(1, 2, 3), new Uint8Array()] }, '05020301020300'],
     [{ type: 'end', more: true }, '0601'],
     [{ type: 'presence', update: Uint8Array.of(9, 9) }, '07020909'],
@@ -110,11 +100,6 @@ describe('released bytes', () => {
     [
       { type: 'lacking', goesOn: false, from: new Map([['a1'.repeat(16) as ReplicaId, 0]]) },
       `130001${'a1'.repeat(16)}00`,
-    ],
-    [{ type: 'look', documentId: 'd0'.repeat(16) as DocumentId }, `10${'d0'.repeat(16)}`],
-    [
-      { type: 'shown', documentId: 'd0'.repeat(16) as DocumentId, text: 'Tide ☾' },
-      `11${'d0'.repeat(16)}085469646520e298be`,
     ],
   ])('%o', (message, hex) => {
     expect(toHex(encodeSyncMessage(message))).toBe(hex);

@@ -8,17 +8,15 @@
  */
 import { assertNever } from '../base/assert.ts';
 import { decode, readSome, Writer, type Decoded, type Reader } from '../base/codec.ts';
-import { batchIdBytes, idBytes, type BatchId, type DocumentId, type ReplicaId } from '../base/ids.ts';
+import { batchIdBytes, idBytes, type BatchId, type ReplicaId } from '../base/ids.ts';
 import {
   clockSentMax,
   counterMax,
   headsSentMax,
-  previewBytesMax,
   merkleKeysMax,
   messageBytesMax,
   presenceBytesMax,
   recentBatchesMax,
-  stampWallMsMax,
 } from '../base/limits.ts';
 import { readClock, writeClock, type ReadonlyVectorClock } from '../clocks/vector-clock.ts';
 import { readNotice, writeNotice, type Notice } from './notice.ts';
@@ -31,13 +29,6 @@ import {
   type Short,
 } from './merkle-messages.ts';
 
-/**
- * Version 3: membership sends the heartbeats, batches are pushed along a tree, and members of a Raft group
- * use messages of their own (docs/protocols/agreement.md). Version 2: heartbeats and whole clocks also cover
- * the content of logs, and there are walks. Version 1 had clocks alone.
- */
-export const protocolVersion = 3;
-
 /** Bytes of a root in a clock. */
 export const rootBytes = 16;
 
@@ -48,7 +39,6 @@ export type SyncMessage =
    */
   | {
       readonly type: 'hello';
-      readonly version: number;
       readonly replicaId: ReplicaId;
       readonly heard: boolean;
     }
@@ -101,18 +91,10 @@ export type SyncMessage =
   | { readonly type: 'have'; readonly keys: readonly Short[] }
   /** Push these to me, and everything that follows from their authors. */
   | { readonly type: 'graft'; readonly keys: readonly Short[] }
-  /**
-   * Others push me this author's batches: from now on only name them. Versions up to 1.1 have one
-   * tree for all authors, and neither send nor read `author`.
-   */
-  | { readonly type: 'prune'; readonly author?: ReplicaId }
+  /** Others push me this author's batches: from now on only name them. */
+  | { readonly type: 'prune'; readonly author: ReplicaId }
   /** Ends the answer to one request. `more`: the budget is used up, so ask again. */
   | { readonly type: 'end'; readonly more: boolean }
-  /**
-   * What you have just written has a stamp this many milliseconds ahead of the sender's clock,
-   * which does not follow it. Your clock may be wrong.
-   */
-  | { readonly type: 'ahead'; readonly byMs: number }
   /** A y-protocols awareness update that names only the sender. */
   | { readonly type: 'presence'; readonly update: Uint8Array }
   /**
@@ -123,13 +105,8 @@ export type SyncMessage =
   /** Send these batches. The keys are the beginnings of their ids, ascending. */
   | { readonly type: 'want'; readonly keys: readonly Short[] }
   /** Members' signed notices in a large space; anyone passes it on. There is at least one. */
-  | { readonly type: 'notices'; readonly notices: readonly Notice[] }
-  /** I have nothing of the space yet: show me a preview of this text. */
-  | { readonly type: 'look'; readonly documentId: DocumentId }
-  /** The text, as far as there is room: `previewBytesMax`. */
-  | { readonly type: 'shown'; readonly documentId: DocumentId; readonly text: string };
+  | { readonly type: 'notices'; readonly notices: readonly Notice[] };
 
-/** 2 was the heartbeat of versions 1 and 2. */
 const codes = {
   hello: 1,
   clock: 3,
@@ -143,10 +120,7 @@ const codes = {
   have: 11,
   graft: 12,
   prune: 13,
-  ahead: 14,
   notices: 15,
-  look: 16,
-  shown: 17,
   heads: 18,
   lacking: 19,
   records: 20,
@@ -156,7 +130,7 @@ export function encodeSyncMessage(message: SyncMessage): Uint8Array<ArrayBuffer>
   const writer = new Writer().byte(codes[message.type]);
   switch (message.type) {
     case 'hello':
-      writer.varUint(message.version).id(message.replicaId).byte(Number(message.heard));
+      writer.id(message.replicaId).byte(Number(message.heard));
       break;
     case 'clock':
       writer.byte(Number(message.partial) + 2 * Number(message.asks));
@@ -184,9 +158,6 @@ export function encodeSyncMessage(message: SyncMessage): Uint8Array<ArrayBuffer>
     case 'end':
       writer.byte(Number(message.more));
       break;
-    case 'ahead':
-      writer.varUint(message.byMs);
-      break;
     case 'presence':
       writer.varBytes(message.update);
       break;
@@ -202,16 +173,10 @@ export function encodeSyncMessage(message: SyncMessage): Uint8Array<ArrayBuffer>
       writer.varBytes(message.batch);
       break;
     case 'prune':
-      if (message.author !== undefined) writer.id(message.author);
+      writer.id(message.author);
       break;
     case 'notices':
       for (const notice of message.notices) writeNotice(writer, notice);
-      break;
-    case 'look':
-      writer.id(message.documentId);
-      break;
-    case 'shown':
-      writer.id(message.documentId).varString(message.text);
       break;
     default:
       assertNever(message);
@@ -235,9 +200,8 @@ function readFlags(reader: Reader, highest: number): number {
 function readMessage(reader: Reader): SyncMessage {
   switch (reader.byte()) {
     case codes.hello: {
-      const version = reader.varUint();
       const replicaId = reader.id(idBytes) as ReplicaId;
-      return { type: 'hello', version, replicaId, heard: readFlags(reader, 1) === 1 };
+      return { type: 'hello', replicaId, heard: readFlags(reader, 1) === 1 };
     }
     case codes.clock: {
       const flags = readFlags(reader, 3);
@@ -267,8 +231,6 @@ function readMessage(reader: Reader): SyncMessage {
       return { type: 'records', batches: readBatches(reader) };
     case codes.end:
       return { type: 'end', more: readFlags(reader, 1) === 1 };
-    case codes.ahead:
-      return { type: 'ahead', byMs: reader.varUint(stampWallMsMax) };
     case codes.presence:
       return { type: 'presence', update: reader.varBytes(presenceBytesMax) };
     case codes.merkle:
@@ -282,19 +244,11 @@ function readMessage(reader: Reader): SyncMessage {
     case codes.graft:
       return { type: 'graft', keys: readKeys(reader, recentBatchesMax) };
     case codes.prune:
-      return reader.left === 0
-        ? { type: 'prune' }
-        : { type: 'prune', author: reader.id(idBytes) as ReplicaId };
+      return { type: 'prune', author: reader.id(idBytes) as ReplicaId };
     case codes.notices: {
       const notices = [readNotice(reader)];
       while (reader.left > 0) notices.push(readNotice(reader));
       return { type: 'notices', notices };
-    }
-    case codes.look:
-      return { type: 'look', documentId: reader.id(idBytes) as DocumentId };
-    case codes.shown: {
-      const documentId = reader.id(idBytes) as DocumentId;
-      return { type: 'shown', documentId, text: reader.varString(previewBytesMax) };
     }
     default:
       return reader.fail('unknown message');

@@ -3,7 +3,7 @@ import type { LitElement } from 'lit';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import type { Candidate, LockInForce, LockState } from '../../space/access/api.ts';
-import { accessListNote } from '../../base/ids.ts';
+import { noticeEntryIds } from '../../base/ids.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { setRestored } from '../session/restored.ts';
 import { showSpace } from '../shell.ts';
@@ -223,7 +223,9 @@ describe('removing a device', () => {
   });
 
   test('leaves a note for older tabs, which no list here shows', () => {
-    session.catalogue.transact(document => document.map('documents').map(accessListNote).set('kind', 'lock'));
+    session.catalogue.transact(document =>
+      document.map('documents').map(noticeEntryIds[0]!).set('kind', 'lock'),
+    );
     const { document } = session.catalogue;
     const { documents, removed } = readCatalogue(document, session.firstPage);
     expect([...documents, ...removed].map(({ documentId }) => documentId)).toEqual([session.firstPage]);

@@ -352,9 +352,6 @@ describe('copying', () => {
     const phone = open();
     paste(phone.view, { 'text/plain': copied['text/plain']!, 'text/html': copied['text/html']! });
     expect(phone.page.text()).toBe(text);
-    const fromOlderTab = open();
-    paste(fromOlderTab.view, { 'text/plain': text, 'text/html': '<div data-peerloom="markdown"></div>' });
-    expect(fromOlderTab.page.text()).toBe(text);
   });
 
   test('takes pictures along into another space, under the same name', async () => {

@@ -4,7 +4,7 @@
  * one.
  */
 import type { ReactiveControllerHost } from 'lit';
-import { compactionNote, accessListNote, newDocumentId, type DocumentId } from '../../base/ids.ts';
+import { newDocumentId, type DocumentId } from '../../base/ids.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
 import {
   addDocument,
@@ -180,11 +180,7 @@ export class DocumentsController {
     this.#atHome = route?.type === 'home';
     this.#atSettings = route?.type === 'settings';
     if (route?.type === 'document' && session.spaceId.startsWith(route.space))
-      // An older tab that was told to reload comes back with the address of that note.
-      this.#currentId =
-        route.documentId === accessListNote || route.documentId === compactionNote
-          ? undefined
-          : route.documentId;
+      this.#currentId = route.documentId;
     else if (route === undefined) this.#currentId = undefined;
     this.read();
   }

@@ -36,7 +36,7 @@ function withOldNote(stored: string) {
     edit: (session: ContentSession, from: number, to: number, insert: string) => {
       noteOf(session).settle();
       noteOf(session).page.edit([{ from, to, insert }]);
-      noteOf(session).mirror();
+      noteOf(session).settle();
     },
     /** Both open the card, at once. */
     bothOpen: () => {
@@ -98,11 +98,11 @@ test(
   },
 );
 
-test('an older tab sees the text, and what it adds arrives once', () => {
+test('a note is stored once, and what a tab of 0.1 has added to its value arrives once', () => {
   const { ana, bo, meet, edit, asOlderTab, storedOn, shownOn, bothOpen } = withOldNote('');
   edit(ana, 0, 0, 'Green.');
   meet();
-  expect(storedOn(bo)).toBe('Green.');
+  expect([storedOn(bo), shownOn(bo)]).toEqual([undefined, 'Green.']);
   asOlderTab(bo, 'Green. A ladder.');
   meet();
   expect([shownOn(ana), ...bothOpen()]).toEqual(Array(3).fill('Green. A ladder.'));

@@ -17,8 +17,7 @@ export function chooseAttachments(view: EditorView): void {
   chooseFiles(files => attachIn(view, files));
 }
 
-/** `attached`: called once the links are written. */
-export function attaching(page: PageSession, attached?: () => void): Extension {
+export function attaching(page: PageSession): Extension {
   const attach: Attach = (view, files, at = view.state.selection.main.to) => {
     // After the line, so that no sentence or other link is cut in two.
     const { to } = view.state.doc.lineAt(Math.min(at, view.state.doc.length));
@@ -27,7 +26,6 @@ export function attaching(page: PageSession, attached?: () => void): Extension {
       .attachments()
       .then(chunk => chunk.attach(target, files))
       .then(end => {
-        attached?.();
         // A caret that has not moved goes on below the files.
         const { selection, doc } = view.state;
         if (end !== undefined && selection.main.empty && selection.main.head === to)

@@ -79,7 +79,7 @@ export class WsNote extends LitElement implements Attaching {
       parent: root,
       state: EditorState.create({
         doc: page.text(),
-        extensions: [extensions, boundTo(page), tablesOf(page), attaching(page, () => note.mirror())],
+        extensions: [extensions, boundTo(page), tablesOf(page), attaching(page)],
       }),
       dispatchTransactions: dispatchTo(page),
     });
@@ -90,12 +90,9 @@ export class WsNote extends LitElement implements Attaching {
     );
     // Escape closes the dialog around a note, so it cannot also be the way out of the editor.
     view.setTabFocusMode(true);
-    let isEdited = false;
     let isDue = false;
-    // `settle` and `mirror` (which sync the note's text with its stored value) may edit the text, which the
-    // editor does not allow during its update.
+    // `settle` may edit the text, which the editor does not allow during its update.
     const unsubscribe = note.subscribe(() => {
-      isEdited ||= this.matches(':focus-within');
       if (isDue) return;
       isDue = true;
       queueMicrotask(() => {
@@ -103,11 +100,6 @@ export class WsNote extends LitElement implements Attaching {
         isDue = false;
       });
     });
-    const mirror = (): void => {
-      if (isEdited) queueMicrotask(() => note.mirror());
-      isEdited = false;
-    };
-    this.addEventListener('focusout', mirror);
     const { session } = this;
     const showVersions = async (): Promise<void> => {
       if (session === undefined || session.catalogue.document.map('review').keys().length + versions === 0)
@@ -129,7 +121,6 @@ export class WsNote extends LitElement implements Attaching {
       stopRedrawing?.();
       view.destroy();
       page.select(undefined);
-      mirror();
     };
   }
 }

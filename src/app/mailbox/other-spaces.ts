@@ -72,7 +72,7 @@ export async function visitOtherSpaces(jobs: Jobs, isWanted: () => boolean): Pro
 async function visitIfDue(profiles: ProfileStore, record: SpaceRecord): Promise<void> {
   const { spaceId, openedMs } = record;
   const holder = await holderOf(webLocks, tabLockOf(spaceId, 0));
-  if (holder === 'running' || holder === 'unfenced') return;
+  if (holder === 'running') return;
   const markOf = ({ partIds, inboxes, hasWindow }: Seen): string =>
     [
       toHex(nobleCrypto.sha256(utf8(JSON.stringify([openedMs, partIds.toSorted()])))),

@@ -82,6 +82,14 @@ const failures: Readonly<Record<MailboxFailure, readonly [short: string, sentenc
     t('mailbox.failures.unreachable.serverDoesntAnswer', 'the server doesn’t answer'),
     t('mailbox.failures.unreachable.serverDoesntAnswerTrying', 'The server doesn’t answer. Trying again.'),
   ],
+  'must-update': [
+    t('mailbox.failures.notOffered.notOnServer', 'not on the server'),
+    t('mailbox.failures.mustUpdate', 'The server has a newer version. Update Peerloom on this device.'),
+  ],
+  'server-outdated': [
+    t('mailbox.failures.notOffered.notOnServer', 'not on the server'),
+    t('mailbox.failures.serverOutdated', 'The server needs an update. Tell the person who runs it.'),
+  ],
   'not-offered': [
     t('mailbox.failures.notOffered.notOnServer', 'not on the server'),
     t('mailbox.failures.notOffered.serverNoLonger', 'This server no longer keeps copies.'),

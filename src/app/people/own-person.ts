@@ -2,7 +2,7 @@
  * The record of this browser's person: the signed list of their devices, spaces and recovery codes. Load it
  * lazily: most browsers have none.
  */
-import { type RecoveryKey, isRecoveryKey } from '../../space/recovery/code.ts';
+import { isRecoveryKey } from '../../space/recovery/code.ts';
 import { Person } from '../../space/recovery/person.ts';
 import { rendezvousOf } from '../../space/recovery/recover.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
@@ -39,13 +39,9 @@ function legacyCodes(): unknown {
   }
 }
 
-/** `keys`: as version 1.0 stores and sends them, the current one first. */
-export async function adoptLegacyCodes(person: Person, keys: unknown): Promise<void> {
+/** `keys`: as version 1.0 stored them, the current one first. */
+async function adoptLegacyCodes(person: Person, keys: unknown): Promise<void> {
   for (const key of Array.isArray(keys) ? keys.filter(isRecoveryKey).reverse() : [])
     if (!person.record.codes.some(known => known.key.signingKey === key.signingKey))
       await person.choose({ key, version: 1 }, 'known');
 }
-
-/** For version 1.0, which must not register a code that a later one has replaced. */
-export const legacyCodesOf = ({ record }: Person): RecoveryKey[] =>
-  record.current?.version === 1 ? record.codes.flatMap(({ key, version }) => (version === 1 ? key : [])) : [];

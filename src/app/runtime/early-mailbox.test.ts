@@ -31,7 +31,7 @@ function host(_server: string, request: Request): Promise<Reply> {
   const sent = parts.map(part =>
     wantsBytes && !known.includes(part.id) ? { ...part, bytes: new Uint8Array(1) } : part,
   );
-  return Promise.resolve({ type: 'parts', parts: sent, hostVersion: 2 });
+  return Promise.resolve({ type: 'parts', parts: sent });
 }
 
 afterEach(() => vi.restoreAllMocks());

@@ -4,6 +4,7 @@
  * visible, and when it becomes visible again, since a tab that was frozen or slept has missed its timers. A
  * hidden tab asks nothing, and has no timer.
  */
+import { mustUpdateEvent } from '../session/must-update.ts';
 
 /** While the tab is visible. */
 export const askEveryMs = 60 * 60_000;
@@ -36,6 +37,7 @@ export function askForNewerVersions(
   const options = signal === undefined ? {} : { signal };
   document.addEventListener('visibilitychange', seen, options);
   for (const event of ['focus', 'online', 'pageshow']) addEventListener(event, seen, options);
+  addEventListener(mustUpdateEvent, () => ask(0), options);
   signal?.addEventListener('abort', () => window.clearInterval(timer));
   seen();
 }

@@ -90,7 +90,9 @@ export const bringSpaces: Task = async context => {
     (pointers, servers) => {
       hasAny ||= pointers.length > 0;
       progress =
-        hasAny && servers !== 'unreachable' ? strings.bring.searching : strings.bring.nothing[servers];
+        hasAny && (servers === 'answered' || servers === 'not-offered')
+          ? strings.bring.searching
+          : strings.bring.nothing[servers];
       draw();
       take(pointers);
     },

@@ -10,8 +10,7 @@ import type { Person } from '../../space/recovery/person.ts';
 import type { PersonRecord } from '../../space/recovery/person-record.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { keepChoice, storedPreference } from '../../ui/preferences.ts';
-import { legacyCodesOf, ownPerson } from '../people/own-person.ts';
-import { legacyCodesKey } from '../people/person-keys.ts';
+import { ownPerson } from '../people/own-person.ts';
 import { lostHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { OpenSpaces, applyAndSend, applyRecord, spacesTaskLock } from './open-spaces.ts';
@@ -43,7 +42,6 @@ export async function watchPerson(
   const show = noticeBeside(beside);
   const check = async (): Promise<void> => {
     show(noticeOf(person, runtime));
-    keepChoice(legacyCodesKey, JSON.stringify(legacyCodesOf(person)));
     await exchange();
     await applyEverywhere(person, session, runtime);
   };

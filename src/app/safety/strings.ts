@@ -293,6 +293,14 @@ export const strings = {
         'safety.bring.nothing.unreachable',
         'The server doesn’t answer, which doesn’t mean that anything is lost. Check your connection and leave this open: it keeps trying, and also looks for members who are online.',
       ),
+      'must-update': t(
+        'mailbox.failures.mustUpdate',
+        'The server has a newer version. Update Peerloom on this device.',
+      ),
+      'server-outdated': t(
+        'mailbox.failures.serverOutdated',
+        'The server needs an update. Tell the person who runs it.',
+      ),
       'not-offered': t(
         'safety.bring.nothing.notOffered',
         'Nothing found yet: this server keeps no copies of spaces. Leave this open and ask a member to open the space, or start again and add a backup file.',

@@ -21,7 +21,6 @@ import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { until } from '../../space/until.ts';
 import { ask, askFor } from '../../ui/ask.ts';
 import '../../ui/ws-qr.ts';
-import { adoptLegacyCodes, legacyCodesOf } from '../people/own-person.ts';
 import { appRoot } from '../session/app-root.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { settingsHref } from '../session/route.ts';
@@ -36,7 +35,6 @@ import { isUntitled, listedTitle } from '../documents/listed-title.ts';
 interface PairedSettings {
   readonly name: string;
   readonly colour: number;
-  readonly codes: ReturnType<typeof legacyCodesOf>;
   readonly record: readonly string[];
 }
 
@@ -93,7 +91,6 @@ export const addAnotherDevice: Task = async context => {
     open: async spaceId => (await spaces.open(spaceId)).runtime,
     settings: async (key): Promise<PairedSettings> => ({
       ...session.profile(),
-      codes: legacyCodesOf(person),
       record: await person.pairWith(toHex(key)),
     }),
     onSecret: secret => {
@@ -150,15 +147,11 @@ export const joinWith =
     if (!(await confirmOwnBrowser(context))) return;
     show(strings.join.title, strings.join.waiting);
     const { links, settings, deviceKey } = await joinPerson(sideOf(context, strings.join.confirm), secret);
-    const { name, colour, codes, record } = { ...(settings as object) } as Record<
-      keyof PairedSettings,
-      unknown
-    >;
+    const { name, colour, record } = { ...(settings as object) } as Record<keyof PairedSettings, unknown>;
     if (typeof name === 'string' && typeof colour === 'number')
       session.setProfile({ name: cleanName(name), colour });
     await person.pairWith(toHex(deviceKey));
     await person.merge(record);
-    if (person.record.current === undefined) await adoptLegacyCodes(person, codes);
     person.confirmCode();
     show(strings.join.title, strings.join.receiving);
     await Promise.all(

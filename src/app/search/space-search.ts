@@ -6,6 +6,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
 import type { CatalogueEntry } from '../../workspace/model/catalogue.ts';
+import { noteIdPrefix } from '../../workspace/model/note-ids.ts';
 import type { Content } from '../documents/kind.ts';
 import { documentKinds, kinds } from '../documents/by-kind.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
@@ -26,7 +27,8 @@ export class SpaceSearch {
   readonly #worker: Worker;
   /** By document: the kind and name that the Worker knows. */
   readonly #sent = new Map<DocumentId, string>();
-  readonly #changed = new Set<DocumentId>();
+  /** By `noteIdPrefix`, so that a change of a card's note counts for its board. */
+  readonly #changed = new Set<string>();
   readonly #asked = new Map<number, { resolve(findings: Findings): void; reject(error: Error): void }>();
   readonly #ends: readonly (() => void)[];
   #asks = 0;
@@ -54,13 +56,13 @@ export class SpaceSearch {
     });
     this.#ends = [
       session.subscribeDocuments(documentId => {
-        this.#changed.add(documentId);
+        this.#changed.add(noteIdPrefix(documentId));
         onChange();
       }),
       // Who has booked is not in a sheet's own document.
       session.group.subscribe(() => {
         for (const [documentId, name] of this.#sent)
-          if (name.startsWith('bookings ')) this.#changed.add(documentId);
+          if (name.startsWith('bookings ')) this.#changed.add(noteIdPrefix(documentId));
       }),
     ];
   }
@@ -90,7 +92,7 @@ export class SpaceSearch {
       const { documentId, kind, title } = entry;
       gone.delete(documentId);
       const name = `${kind} ${title}`;
-      if (this.#sent.get(documentId) === name && !this.#changed.has(documentId)) continue;
+      if (this.#sent.get(documentId) === name && !this.#changed.has(noteIdPrefix(documentId))) continue;
       this.#sent.set(documentId, name);
       this.#post({ type: 'put', document: { documentId, parts: this.#partsOf(entry) } });
     }

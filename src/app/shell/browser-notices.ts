@@ -8,6 +8,8 @@ import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { strings as pushStrings } from '../news/push/strings.ts';
 import { findRedirect, fromServerHref } from '../offline/redirects.ts';
 import { noticeBeside, type Notice } from '../safety/ws-notice.ts';
+import { mustUpdateEvent } from '../session/must-update.ts';
+import { Naming } from '../session/naming.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { findPublicRoot } from '../session/public-root.ts';
 import { settingsHref } from '../session/route.ts';
@@ -20,17 +22,15 @@ const askServerEveryMs = 60_000;
 const askWhyAfterMs = 6000;
 const safariWarnedKey = 'peerloom-safari-warned';
 
+type Session = PeopleSession & Pick<SpaceSession, 'group' | 'mailbox'>;
 type Show = (notice: Notice | undefined) => void;
 
 /** `beside`: an element of the space's frame. */
-export function watchBrowser(
-  session: PeopleSession & Pick<SpaceSession, 'group'>,
-  runtime: SpaceRuntime,
-  beside: Element,
-): void {
+export function watchBrowser(session: Session, runtime: SpaceRuntime, beside: Element): void {
   const jobs = new Jobs(runtime.platform, runtime.stopped);
   void findPublicRoot();
   watchOtherTabs(session, runtime, lineBeside(beside));
+  watchVersions(session, runtime, lineBeside(beside));
   watchRedirects(session, jobs, lineBeside(beside));
   watchPush(jobs, lineBeside(beside));
   watchLimits(session, jobs, lineBeside(beside));
@@ -55,6 +55,27 @@ function watchOtherTabs({ group }: Pick<SpaceSession, 'group'>, runtime: SpaceRu
       show(
         group.tabInTheWay && { ...strings[group.tabInTheWay], urgency: 'urgent', answered: () => undefined },
       ),
+  });
+}
+
+function watchVersions(session: Session, runtime: SpaceRuntime, show: Show): void {
+  const answered = (): void => undefined;
+  let wasBehind = false;
+  runtime.use({
+    tick: () => {
+      const { mustUpdate, outdated } = runtime.replica.otherVersions;
+      const isBehind = mustUpdate || session.mailbox?.status.failure === 'must-update';
+      if (isBehind && !wasBehind) dispatchEvent(new Event(mustUpdateEvent));
+      wasBehind = isBehind;
+      // `watchOtherTabs` names a tab that has the vote.
+      const device = outdated.find(id => id !== session.deviceId || session.group.tabInTheWay === undefined);
+      if (isBehind) show({ ...strings.mustUpdate, urgency: 'urgent', answered });
+      else if (device === undefined) show(undefined);
+      else {
+        const who = device === session.deviceId ? undefined : new Naming(session).label(device);
+        show({ ...strings.outdated(who), urgency: 'news', answered });
+      }
+    },
   });
 }
 

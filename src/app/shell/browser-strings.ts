@@ -3,13 +3,30 @@ import { t } from '../../ui/messages.ts';
 
 export const strings = {
   'older-version': {
-    title: t('browser.olderVersion.title', 'Close the older Peerloom tab of this space.'),
+    title: t('browser.olderVersion.title', 'Reload the older Peerloom tab of this space.'),
     about: t(
       'browser.olderVersion.about',
-      'It runs an earlier version and isn’t answering, so bookings may wait for it.',
+      'It runs an earlier version and votes for this browser, so bookings may wait for it.',
     ),
     yes: t('browser.olderVersion.yes', 'Dismiss'),
   },
+  mustUpdate: {
+    title: t('browser.mustUpdate.title', 'Peerloom needs an update on this device.'),
+    about: t(
+      'browser.mustUpdate.about',
+      'Others use a newer version. Your changes are saved here, and reach them after the update.',
+    ),
+    yes: t('browser.olderVersion.yes', 'Dismiss'),
+  },
+  /** `who`: undefined for another tab of this browser. */
+  outdated: (who: string | undefined) => ({
+    title:
+      who === undefined
+        ? t('browser.olderVersion.title', 'Reload the older Peerloom tab of this space.')
+        : t('browser.outdated.title', '{who} needs to update Peerloom.', { who }),
+    about: t('browser.outdated.about', 'Until then, no changes are exchanged. Nothing is lost.'),
+    yes: t('browser.olderVersion.yes', 'Dismiss'),
+  }),
   'frozen-transaction': {
     title: t('browser.frozenTransaction.title', 'Close the background tab of this space.'),
     about: t(

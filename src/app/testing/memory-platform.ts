@@ -43,7 +43,7 @@ export async function openMemoryPlatform(
     verify: ({ deviceKey: signer, message, signature }, answer) =>
       queueMicrotask(() => answer(isSignedBy(signer, message, signature))),
     disk: storeDisk(store, device),
-    commits: { coalesces: true, pipelines: true },
+    pipelines: true,
     network: {
       mesh,
       canConnect: false,

@@ -133,6 +133,11 @@ export const faultStrings: Readonly<Record<VaultFault, string>> = {
   offline: t('vault.fault.offline', 'You’re offline, so the vault can’t be reached.'),
   'no-server': t('vault.fault.noServer', 'The server can’t be reached, so the vault can’t be found.'),
   away: t('vault.fault.away', 'The vault doesn’t answer. It may be switched off, or have a newer keep link.'),
+  'must-update': t(
+    'vault.fault.mustUpdate',
+    'The vault has a newer version. Update Peerloom on this device.',
+  ),
+  'vault-outdated': t('vault.fault.outdated', 'The vault needs an update. Tell the person who runs it.'),
   cut: t('vault.fault.cut', 'The connection to the vault broke off. Try again.'),
   quota: t('vault.fault.quota', 'The vault is full. Ask the person who runs it to raise --vault-max.'),
   'disk-full': t('vault.fault.diskFull', 'The vault’s disk is full. What it has is still there.'),

@@ -258,7 +258,7 @@ export class GuestService implements Service {
   }
 
   tick(): void {
-    this.#watches.update(this.#answered, this.#sources.mailbox.host.watchable);
+    this.#watches.update(this.#answered, this.#sources.mailbox.host.fetchedFrom);
     if (this.#isWaiting && this.#isReady) void this.sync();
   }
   /** A page that is hidden may be about to close. */

@@ -3,6 +3,7 @@ import { html, nothing, render, type TemplateResult } from 'lit';
 import { hostLinks } from '../../ui/host-links.ts';
 import { pageLanguage } from '../../ui/language.ts';
 import { cleanGuestName } from '../../services/guest-links/answer.ts';
+import type { MailboxFailure } from '../../services/mailbox/ports.ts';
 import type { GuestClient } from '../client.ts';
 import type { Draft } from '../draft.ts';
 import type { GuestPerson } from '../person.ts';
@@ -42,6 +43,9 @@ export function showMessage(root: HTMLElement, message: string): void {
   );
 }
 
+const failureText = (failure: MailboxFailure): string =>
+  failure === 'must-update' ? strings().link.newer : strings().unreachable;
+
 export class GuestScreen {
   readonly #root: HTMLElement;
   readonly #client: GuestClient;
@@ -67,7 +71,7 @@ export class GuestScreen {
       showMessage(
         this.#root,
         failure && failure !== 'blocked'
-          ? strings().unreachable
+          ? failureText(failure)
           : strings().link[state === 'open' ? 'loading' : state],
       );
       return;
@@ -194,7 +198,7 @@ export class GuestScreen {
     if (failure?.endsWith('-full')) problems.push(strings().hostFull);
     else if (failure === 'disk' && people.some(({ delivery }) => delivery === 'unsent'))
       problems.push(strings().notSaved);
-    else if (failure !== undefined) problems.push(strings().unreachable);
+    else if (failure !== undefined) problems.push(failureText(failure));
     if (client.isHostBehind) problems.push(strings().hostBehind);
     const concerned = [person, ...people].filter(
       one => one.delivery !== 'none' || (one === person && 'items' in content && content.isClosed !== true),

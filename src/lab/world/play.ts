@@ -98,8 +98,8 @@ export class Playing {
         return [this.#cast, this.#appsOf(of, watchers), knots, messages, wires, knowledge, writings, pages];
       },
       fixedTimeoutMs === undefined
-        ? { coalesces: false }
-        : { coalesces: false, detectorFrom: (nowMs: number) => new FixedTimeout(fixedTimeoutMs, nowMs) },
+        ? {}
+        : { detectorFrom: (nowMs: number) => new FixedTimeout(fixedTimeoutMs, nowMs) },
     );
     if (watchers === undefined) throw new Error('a world asks for what watches it');
     this.#watchers = watchers;

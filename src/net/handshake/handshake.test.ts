@@ -8,6 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { fromHex, toBase64Url } from '../../base/bytes.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
+import { deviceIdOf } from '../../base/ids.ts';
 import { singleFrame } from '../frames.ts';
 import {
   Handshake,
@@ -215,14 +216,21 @@ describe('two members', () => {
     expect(other.left.frames.length).toBe(3);
   });
 
-  test('[NET104] they speak the greatest version that both offer', () => {
-    const { left, right } = ends(device('ana'), device('bo'), {
-      ana: { versions: [1, 2, 4] },
-      bo: { versions: [1, 2, 3] },
-    });
-    carry(left, right);
-    expect([left.peer?.version, right.peer?.version]).toEqual([2, 2]);
-  });
+  test.each([1, 3])(
+    '[NET104] an end of version %i is refused, and each learns the other’s version',
+    version => {
+      const [ana, bo] = [device('ana'), device('bo', { version })];
+      const { left, right } = ends(ana, bo);
+      carry(left, right);
+      expect([left.outcome, right.outcome]).toEqual(['other-version', 'other-version']);
+      const claimOf = ({ identity }: Device, claimed: number) => ({
+        type: 'other-version',
+        peer: { version: claimed, deviceId: deviceIdOf(identity.crypto, identity.deviceKey) },
+      });
+      expect(left.effects).toContainEqual(claimOf(bo, version));
+      expect(right.effects).toContainEqual(claimOf(ana, 2));
+    },
+  );
 });
 
 describe('who is refused', () => {
@@ -303,14 +311,15 @@ describe('who is refused', () => {
     expect(again.left.outcome).toBe('wrong-mac');
   });
 
-  test('[NET104] a downgrade attack: an offer whose highest version was removed in transit', () => {
-    const offers = { ana: { versions: [1, 2] }, bo: { versions: [1, 2] } };
-    const { left, right } = ends(device('ana'), device('bo'), offers);
-    const without2 = (bytes: Uint8Array): Uint8Array => {
+  test('[NET104] two versions whose hellos are changed in transit to look equal', () => {
+    const { left, right } = ends(device('ana'), device('bo', { version: 3 }));
+    const swapped = (bytes: Uint8Array): Uint8Array => {
       const decoded = decodeHello(bytes);
-      return decoded.ok ? encodeHello({ ...decoded.value, versions: [1] }) : bytes;
+      return decoded.ok
+        ? encodeHello({ ...decoded.value, versions: [5 - decoded.value.versions[0]!] })
+        : bytes;
     };
-    carry(left, right, without2);
+    carry(left, right, swapped);
     expect([left.outcome, right.outcome]).toEqual(['wrong-mac', 'wrong-mac']);
   });
 
@@ -340,7 +349,7 @@ describe('who is refused', () => {
   });
 
   const greeting: Hello = {
-    versions: [1],
+    versions: [2],
     kind: 1,
     keyEpoch: 0,
     nonce: new Uint8Array(32).fill(5),
@@ -354,7 +363,7 @@ describe('who is refused', () => {
     ['NET103', 'weak-device-key', { deviceKey: fromHex(`ee${'ff'.repeat(31)}`) }],
     ['NET103', 'weak-sealing-key', { sealingKey: new Uint8Array(32) }],
     ['NET103', 'weak-sealing-key', { sealingKey: fromHex(`09${'00'.repeat(30)}80`) }],
-    ['NET104', 'no-common-version', { versions: [2, 3] }],
+    ['NET104', 'other-version', { versions: [2, 3] }],
     ['NET105', 'unknown-kind', { kind: 2 }],
     ['NET105', 'unknown-key-epoch', { keyEpoch: 1 }],
   ])('[%s] %s', (_, reason, changes) => {

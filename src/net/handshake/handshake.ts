@@ -17,10 +17,12 @@
 import { assert } from '../../base/assert.ts';
 import { equalBytes, sameSecretBytes } from '../../base/bytes.ts';
 import type { Deadline } from '../../base/deadlines.ts';
-import { replicaIdOf, type ReplicaId, type SpaceId } from '../../base/ids.ts';
+import { deviceIdOf, replicaIdOf, type ReplicaId, type SpaceId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
+import { protocolVersion } from '../../base/protocol-version.ts';
 import { firstKeyEpoch, linkKinds } from '../../base/space-keys.ts';
 import { isWeakKey, isWeakEncryptionKey } from '../../base/weak-keys.ts';
+import type { OtherVersion } from '../transport.ts';
 import {
   decodeHello,
   decodeProof,
@@ -28,7 +30,6 @@ import {
   encodeProof,
   encodeReady,
   isReady,
-  linkVersion,
   type Hello,
 } from './messages.ts';
 import { otherRole, transcriptOf, type Role } from './transcript.ts';
@@ -44,6 +45,8 @@ export interface SpaceIdentity {
   readonly sealingKey: Uint8Array;
   readonly tabIndex: number;
   readonly incarnation: number;
+  /** In place of `protocolVersion`, for tests of other versions. */
+  readonly version?: number;
 }
 
 /** What belongs to one link. */
@@ -59,16 +62,12 @@ export interface Channel {
   readonly nowMs: number;
   /** By default, that of a fast line. */
   readonly timeoutMs?: number;
-  /** The versions to offer; for tests of future versions. */
-  readonly versions?: readonly number[];
 }
 
 export interface ProvenPeer {
   readonly replicaId: ReplicaId;
   readonly deviceKey: Uint8Array;
   readonly sealingKey: Uint8Array;
-  /** The greatest link version that both can speak. */
-  readonly version: number;
 }
 
 export type HandshakeRefusal =
@@ -76,7 +75,7 @@ export type HandshakeRefusal =
   | 'early-frame'
   | 'malformed-hello'
   | 'malformed-proof'
-  | 'no-common-version'
+  | 'other-version'
   | 'unknown-kind'
   | 'unknown-key-epoch'
   | 'weak-device-key'
@@ -120,6 +119,8 @@ export type HandshakeEffect =
    * elsewhere. `refuse` follows.
    */
   | { readonly type: 'copy' }
+  /** The other end claims another protocol version. `refuse` follows. */
+  | { readonly type: 'other-version'; readonly peer: OtherVersion }
   /** Both proofs hold, and the other end knows it. We may send frames. */
   | { readonly type: 'up'; readonly peer: ProvenPeer }
   /** A frame has arrived from a peer that is up. */
@@ -143,7 +144,7 @@ export class Handshake {
   readonly #identity: SpaceIdentity;
   readonly #channel: Channel;
   readonly #hello: Uint8Array<ArrayBuffer>;
-  readonly #versions: readonly number[];
+  readonly #version: number;
   #state: State = 'greeting';
   /** Known from their hello on, but believed only once the proofs hold. */
   #theirs: { readonly peer: ProvenPeer; readonly hello: Uint8Array } | undefined;
@@ -158,10 +159,10 @@ export class Handshake {
   constructor(identity: SpaceIdentity, channel: Channel) {
     this.#identity = identity;
     this.#channel = channel;
-    this.#versions = channel.versions ?? [linkVersion];
+    this.#version = identity.version ?? protocolVersion;
     const { deviceKey, sealingKey, tabIndex, incarnation } = identity;
     this.#hello = encodeHello({
-      versions: this.#versions,
+      versions: [this.#version],
       kind: linkKinds.edit,
       keyEpoch: firstKeyEpoch,
       nonce: channel.nonce,
@@ -235,22 +236,25 @@ export class Handshake {
     if (!decoded.ok)
       return this.#refuse(decoded.reason === 'not a hello' ? 'early-frame' : 'malformed-hello');
     const hello = decoded.value;
+    const version = Math.max(...hello.versions);
+    if (version !== this.#version) {
+      const peer = { version, deviceId: deviceIdOf(this.#identity.crypto, hello.deviceKey) };
+      return [{ type: 'other-version', peer }, ...this.#refuse('other-version')];
+    }
     const refused = this.#refusalOf(hello);
     if (refused !== undefined) return this.#refuse(refused);
     const { crypto, spaceId } = this.#identity;
     const { deviceKey, sealingKey, tabIndex, incarnation } = hello;
-    const version = Math.max(...this.#versions.filter(ours => hello.versions.includes(ours)));
     const replicaId = replicaIdOf(crypto, deviceKey, spaceId, tabIndex, incarnation);
     const { deviceKey: ownKey, tabIndex: ownTabIndex, incarnation: ownIncarnation } = this.#identity;
     this.#isCopy = replicaId === replicaIdOf(crypto, ownKey, spaceId, ownTabIndex, ownIncarnation);
-    this.#theirs = { peer: { replicaId, deviceKey, sealingKey, version }, hello: bytes.slice() };
+    this.#theirs = { peer: { replicaId, deviceKey, sealingKey }, hello: bytes.slice() };
     this.#state = 'hearing';
     return [{ type: 'sign', message: this.#transcript(this.#channel.role) }];
   }
 
   #refusalOf(hello: Hello): HandshakeRefusal | undefined {
     if (equalBytes(hello.nonce, this.#channel.nonce)) return 'reflected';
-    if (!this.#versions.some(ours => hello.versions.includes(ours))) return 'no-common-version';
     if (hello.kind !== linkKinds.edit) return 'unknown-kind';
     if (hello.keyEpoch !== firstKeyEpoch) return 'unknown-key-epoch';
     if (isWeakKey(hello.deviceKey)) return 'weak-device-key';

@@ -3,15 +3,11 @@
  * of that (`proof`), and that they have seen the other's proof (`ready`). Bytes: docs/protocols/handshake.md.
  *
  * No first byte is one of a frame, so neither can be taken for the other. A hello keeps its form in all
- * future versions. Only its list of versions may grow, and what follows depends on the version that both
- * know.
+ * protocol versions, so that any two ends can tell which of them is older.
  */
 import { assert } from '../../base/assert.ts';
 import { decode, Writer, type Decoded } from '../../base/codec.ts';
 import { counterMax, handshakeBytesMax, linkVersionsMax, tabIndexMax } from '../../base/limits.ts';
-
-/** The version of the frames, and of the replicas' messages in them. */
-export const linkVersion = 1;
 
 export const nonceBytes = 32;
 const keyBytes = 32;
@@ -24,7 +20,7 @@ const PROOF = 0xa2;
 const READY = 0xa3;
 
 export interface Hello {
-  /** The link versions that this end can speak, ascending. */
+  /** Ascending. The last is the protocol version of this end, and we send no other. */
   readonly versions: readonly number[];
   /** What its invitation allows. 1 means to edit; other numbers are reserved. */
   readonly kind: number;

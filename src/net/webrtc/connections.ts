@@ -94,6 +94,7 @@ export class Connections {
       ...standIn,
       hasDirectLink: peer => this.#hasDirectLink(peer),
       directWayTo: peer => {
+        if (room.hasOtherVersion(peer)) return 'unwanted';
         if (!room.meetingPoints.mayAnswer) return 'none';
         return room.meetingPoints.has(peer) && !dialer.unreached().includes(peer) ? 'unwanted' : 'dialling';
       },
@@ -324,6 +325,9 @@ export class Connections {
       },
       copied: () => {
         this.#room.copied(attempt.peer, true);
+      },
+      otherVersion: peer => {
+        this.#room.refuseVersion(attempt.peer, peer);
       },
       refused: reason => {
         if (reason === 'too-late') this.#dialer.timedOut(attempt.peer);

@@ -16,7 +16,7 @@ export interface LocalPorts
   readonly hasDirectLink: (peer: LinkId) => boolean;
   /**
    * `none`: no server answers. `dialling`: a direct link may come about. `unwanted`: in a crowd, membership
-   * has not asked for this link.
+   * has not asked for this link, or the tab speaks another protocol version.
    */
   readonly directWayTo: (peer: LinkId) => 'none' | 'dialling' | 'unwanted';
 }

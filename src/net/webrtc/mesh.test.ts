@@ -125,6 +125,36 @@ test(
   },
 );
 
+test('[NET104] ends of two versions learn each other’s, stop dialling, and forget one that leaves', async () => {
+  const space = newSpace();
+  const ends = [
+    await openEnd(index, space, 1),
+    await openEnd(index, space, 2, newIdentity(space, { version: 3 })),
+  ];
+  const heard = ends.map(({ transport }) => {
+    const versions: (number | undefined)[] = [];
+    transport.subscribe(event => event.type === 'other-version' && versions.push(event.peer?.version));
+    transport.setOnline(true);
+    return versions;
+  });
+  const until = async (holds: () => boolean): Promise<void> => {
+    while (!holds()) {
+      await new Promise(resolve => setTimeout(resolve, 5));
+      for (const { transport } of ends) transport.tick();
+    }
+  };
+  await until(() => heard.every(({ length }) => length > 0));
+  // Longer than the refused link lingers and a redial waits.
+  const untilMs = performance.now() + 3000;
+  await until(() => performance.now() > untilMs);
+  expect(heard).toEqual([[3], [2]]);
+  expect(ends.map(({ transport }) => transport.refusals.get('handshake: other-version'))).toEqual([1, 1]);
+  ends[1]!.transport.close();
+  await until(() => heard[0]!.length === 2);
+  expect(heard[0]).toEqual([3, undefined]);
+  ends[0]!.transport.close();
+});
+
 test('[NET101] a link carries frames, also on its outbox channel, only once the other end is authenticated', async () => {
   const space = newSpace();
   const thief = await newIdentity(space, { authentication: new Uint8Array(32) });

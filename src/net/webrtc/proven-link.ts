@@ -6,7 +6,7 @@
 import { deadlineMs } from '../../base/deadlines.ts';
 import { handshakeBytesMax } from '../../base/limits.ts';
 import { isReceipt } from '../receipts.ts';
-import type { Lane } from '../transport.ts';
+import type { Lane, OtherVersion } from '../transport.ts';
 import {
   Handshake,
   handshakeDeadline,
@@ -34,11 +34,16 @@ export interface ProvenLinkEvents extends Omit<CarrierEvents, 'open'> {
   readonly open: (peer: ProvenPeer) => void;
   /** The other end has proven to be this very replica; `refused` or `closed` follows. */
   readonly copied: () => void;
+  /** `refused` follows. */
+  readonly otherVersion: (peer: OtherVersion) => void;
   /** `closed` follows. */
   readonly refused: (reason: LinkRefusal) => void;
   /** A receipt that no honest end sends. It changed nothing. */
   readonly misreceipted: () => void;
 }
+
+/** Closing a connection discards what it has not delivered, and the other end needs our hello to see who is older. */
+const lingerMs = 2000;
 
 export class ProvenLink<Under extends Carrier> {
   readonly carrier: Under;
@@ -49,6 +54,8 @@ export class ProvenLink<Under extends Carrier> {
   /** Exists once the channels are open. */
   #handshake: Handshake | undefined;
   #ended = false;
+  /** When to close a link that was refused for its version. */
+  #lingersUntilMs = Infinity;
   #lane: Lane = 'data';
   #early: Uint8Array | undefined;
 
@@ -98,7 +105,8 @@ export class ProvenLink<Under extends Carrier> {
    */
   tick(nowMs: number): void {
     this.carrier.tick();
-    this.#step({ type: 'time', nowMs });
+    if (nowMs >= this.#lingersUntilMs) this.carrier.close('refused: other-version');
+    else this.#step({ type: 'time', nowMs });
   }
 
   async #channelsOpen(): Promise<void> {
@@ -152,6 +160,9 @@ export class ProvenLink<Under extends Carrier> {
         case 'copy':
           this.#events.copied();
           break;
+        case 'other-version':
+          this.#events.otherVersion(effect.peer);
+          break;
         case 'up':
           this.carrier.up();
           this.#events.open(effect.peer);
@@ -186,6 +197,7 @@ export class ProvenLink<Under extends Carrier> {
 
   #refuse(reason: LinkRefusal): void {
     this.#events.refused(reason);
-    this.carrier.close(`refused: ${reason}`);
+    if (reason === 'other-version') this.#lingersUntilMs = performance.now() + lingerMs;
+    else this.carrier.close(`refused: ${reason}`);
   }
 }

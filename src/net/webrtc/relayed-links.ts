@@ -21,7 +21,7 @@ import type { RelayedCarrier } from './relay/relayed-carrier.ts';
 export const directPatienceMs = 3_000;
 /** Once both ends have each other's description, ICE needs two or three round trips, if UDP passes. */
 const icePatienceMs = 700;
-/** An old page answers no offer, and a server may relay nothing: we ask ever more seldom. */
+/** A server may relay nothing, so we ask ever more seldom. */
 const offerBackoff: Backoff = { firstMs: 2_000, maxMs: 30_000 };
 /** In a crowd nobody dials unasked. So we ask this often whether a direct link can stand by now. */
 const directEveryMs = 30_000;

@@ -9,7 +9,7 @@ import type { Dialer } from '../dialer.ts';
 import { Introductions, type IntroductionEffect } from '../introductions.ts';
 import { Sessions } from '../sessions.ts';
 import type { Signal } from '../signals.ts';
-import type { LinkId, TransportEvent } from '../transport.ts';
+import type { LinkId, OtherVersion, TransportEvent } from '../transport.ts';
 import { MeetingPoints } from './meeting-points.ts';
 import type { MeshConfig } from './mesh-config.ts';
 import type { EncryptedSignals } from './encrypted-signals.ts';
@@ -38,6 +38,8 @@ export class Room {
   readonly #discovered = new Set<LinkId>();
   /** Sessions that are this very replica: copies of our store, running elsewhere. */
   readonly #copies = new Set<LinkId>();
+  /** Sessions that speak another protocol version. */
+  readonly #otherVersions = new Set<LinkId>();
   /** Tabs of this browser. They are reported like any session, and need no dial. */
   readonly #local = new Set<LinkId>();
   #online = true;
@@ -97,6 +99,11 @@ export class Room {
     for (const session of this.#discovered)
       if (!this.#reachable(session) && !this.#local.has(session)) this.#noLonger(session);
     for (const session of this.#copies) if (!this.#reachable(session)) this.copied(session, false);
+    for (const session of this.#otherVersions) {
+      if (this.#reachable(session) || this.#local.has(session)) continue;
+      this.#otherVersions.delete(session);
+      this.#events.notify({ type: 'other-version', session, peer: undefined });
+    }
   }
 
   close(): void {
@@ -137,8 +144,7 @@ export class Room {
 
   /** The server or a peer reports that this peer is there. */
   connect(peer: LinkId): void {
-    if (!this.#online || this.#sessions.isOld(peer) || this.#copies.has(peer) || !this.#reachable(peer))
-      return;
+    if (!this.#online || !this.isWanted(peer)) return;
     this.#dialer.present(peer, performance.now());
     this.#discover(peer);
   }
@@ -149,7 +155,7 @@ export class Room {
     } else this.#local.delete(peer);
   }
   #discover(peer: LinkId): void {
-    if (this.#discovered.has(peer)) return;
+    if (this.#discovered.has(peer) || this.#otherVersions.has(peer)) return;
     this.#discovered.add(peer);
     this.#events.notify({ type: 'met', session: peer, isMet: true });
   }
@@ -162,6 +168,16 @@ export class Room {
     if (isThere) this.#copies.add(session);
     else this.#copies.delete(session);
     this.#events.notify({ type: 'copy', session, isThere });
+  }
+  /** It is not dialled again, and nobody waits for it. Its own offers are answered, so it learns our version. */
+  refuseVersion(session: LinkId, peer: OtherVersion): void {
+    if (this.#otherVersions.has(session)) return;
+    this.#otherVersions.add(session);
+    this.#events.notify({ type: 'other-version', session, peer });
+    this.#noLonger(session);
+  }
+  hasOtherVersion(session: LinkId): boolean {
+    return this.#otherVersions.has(session);
   }
   #reachable(peer: LinkId): boolean {
     return this.meetingPoints.has(peer) || this.#introductions.knows(peer);
@@ -221,6 +237,7 @@ export class Room {
   }
 
   isWanted(peer: LinkId): boolean {
-    return !this.#sessions.isOld(peer) && !this.#copies.has(peer) && this.#reachable(peer);
+    const isRefused = this.#sessions.isOld(peer) || this.#copies.has(peer) || this.#otherVersions.has(peer);
+    return !isRefused && this.#reachable(peer);
   }
 }

@@ -65,7 +65,6 @@ export class Commits {
         log,
         writeQueue,
         hybridClock,
-        coalesces: config.coalesces === true,
         keyOf: author => devices.keyOf(author),
       },
       this.#nowMs,

@@ -26,8 +26,6 @@ export interface SnapshotsContext {
   readonly log: BatchLog;
   readonly writeQueue: WriteQueue;
   readonly hybridClock: HybridLogicalClock;
-  /** Also waits for others to pause, until `batchesMax` batches are new. */
-  readonly coalesces: boolean;
   readonly keyOf: (author: ReplicaId) => Uint8Array | undefined;
 }
 
@@ -73,8 +71,7 @@ export class Snapshots {
     const fresh = count - this.#at;
     if (count !== this.#seen.count) this.#seen = { count, atMs: nowMs };
     if (fresh < Math.min(batchesMax, Math.max(batchesMin, count >> 4))) return;
-    const areOthersTyping =
-      this.#context.coalesces && fresh < batchesMax && nowMs - this.#seen.atMs < quietMs;
+    const areOthersTyping = fresh < batchesMax && nowMs - this.#seen.atMs < quietMs;
     if (!isClosing && (areOthersTyping || nowMs - this.#editedMs < quietMs)) return;
     if (!writeQueue.isAtRest || writeQueue.isDroppingSnapshot) return;
     // Only a checkpoint can describe branches. A short log with a fork is replayed.

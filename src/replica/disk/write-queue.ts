@@ -21,12 +21,9 @@ import type { Known } from '../../sync/delivery-order.ts';
 import { rowRanges } from '../../storage/row-ranges.ts';
 import type { History } from '../history/history.ts';
 
-/**
- * The longest wait. Others' typing arrives two to four times a second, and is acknowledged soon
- * after.
- */
+/** The longest wait of repairs and outbox rows, which share a transaction with what follows. */
 export const gatherMs = 500;
-/** If we coalesce, others' batches wait until none has come for this long, … */
+/** Others' batches wait until none has come for this long, … */
 const pauseMs = 250;
 /** … but no longer than this. While somebody types, that is one transaction a second. */
 export const coalescedMsMax = 1000;
@@ -62,7 +59,6 @@ export interface WriteQueueContext {
   readonly nameOf: (batch: Batch) => ReplicaId;
   /** In a long log, it replaces `merkleTree`. */
   readonly history?: () => History | undefined;
-  readonly coalesces?: boolean | undefined;
   readonly pipelines?: boolean | undefined;
 }
 
@@ -150,9 +146,7 @@ export class WriteQueue {
   add(batch: Batch, nowMs: number): void {
     this.#unstored.push(batch);
     if (this.#context.isOwn(batch)) this.#schedule(nowMs);
-    else if (this.#context.coalesces === true)
-      this.#burst = { firstMs: this.#burst?.firstMs ?? nowMs, lastMs: nowMs };
-    else this.#schedule(nowMs + this.#gatherMs);
+    else this.#burst = { firstMs: this.#burst?.firstMs ?? nowMs, lastMs: nowMs };
   }
   /** A pack (many batches in one record) is worth a transaction of its own, so it is due at once. */
   addPacked(batch: Batch): void {

@@ -76,12 +76,10 @@ export function encodeCheckpoint(
   log: BatchLog,
 ): Uint8Array {
   const { index, segments, records, caches } = extras;
-  // The oldest version that will do, since an older tab may share the disk.
-  const plainVersion = index.blocks.length > 0 ? versionWithBlocks : checkpointVersion;
-  const version = log.forked.size > 0 ? versionWithForks : plainVersion;
+  const version = log.forked.size > 0 ? versionWithForks : versionWithBlocks;
   const writer = new Writer().byte(version);
   if (version >= versionWithForks) writeKeys(writer, extras.packsOfBranches());
-  if (version >= versionWithBlocks) writeBlocks(writer, index, records);
+  writeBlocks(writer, index, records);
   if (version >= versionWithForks) writeForks(writer, log);
   writer.varBytes(encodeSpaceState({ ...state, ids: new Uint8Array() })).varUint(index.logs.length);
   for (const { replicaId, incarnation } of index.logs) writer.id(replicaId).varUint(incarnation);

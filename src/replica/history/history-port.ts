@@ -192,9 +192,6 @@ export class HistoryPort {
   links(): Link[] {
     return [...(this.#wiring.peerNetwork?.exchange.linkTable.upByPeer.values() ?? [])];
   }
-  acceptsPacks({ peer }: Link): boolean {
-    return peer !== undefined && this.#wiring.peerNetwork?.presence.fieldOf(peer, 'packs') === true;
-  }
   wantsCheckpoint({ peer }: Link): boolean {
     return (
       peer !== undefined && this.#wiring.peerNetwork?.presence.fieldOf(peer, wantsCheckpointField) === true
@@ -206,16 +203,5 @@ export class HistoryPort {
   /** The disk now has the signatures of these batches too. */
   acknowledge(batches: readonly Batch[]): void {
     this.#wiring.peerNetwork?.exchange.storedOthers(batches);
-  }
-  /**
-   * This peer is too old to read any later batch. Our display name is the only other text that it shows, so
-   * the request to update goes there.
-   */
-  askToUpdate(link: Link): void {
-    const { carets, peerNetwork } = this.#wiring;
-    if (link.presence !== undefined || peerNetwork === undefined) return;
-    link.presence = { name: 'Reload to update' };
-    peerNetwork.presence.set(carets.own);
-    peerNetwork.exchange.presence.sendTo(link);
   }
 }

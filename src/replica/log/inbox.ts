@@ -108,7 +108,7 @@ export class Inbox {
   receive(batches: readonly Uint8Array[], from: ReplicaId): readonly (Batch | undefined)[] {
     const group: MessageBatches = { left: 0, sound: [] };
     return batches.map(bytes => {
-      if ((isPack(bytes) || bytes[0] === checkpointMessage) && this.#context.config.packs === true) {
+      if (isPack(bytes) || bytes[0] === checkpointMessage) {
         const { length } = this.packs;
         if (length < packsQueuedMax && this.verifyingBytes - length * packWeightBytes < verifyingBytesMax)
           this.packs.push({ bytes: bytes.slice(), from });

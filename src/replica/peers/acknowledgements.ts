@@ -5,7 +5,7 @@
  * Each heartbeat carries a hash of the sender's durable clock, so a lost acknowledgement or batch is noticed
  * within a second or two. Whole clocks are compared only if the hashes differ for longer than writing
  * explains; equal clocks with different roots go to `anti-entropy.ts`. What a transaction has just stored is
- * acknowledged entry by entry: soon to its author, and to everyone a little later.
+ * acknowledged entry by entry: at once to its author, and to everyone with the next heartbeat.
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
@@ -22,10 +22,8 @@ import { mergeAllBut, missingBelow } from '../../sync/below.ts';
 import type { SyncMessage } from '../../sync/messages.ts';
 import type { MerkleTree } from '../../sync/merkle-tree.ts';
 import { coalescedMsMax } from '../disk/write-queue.ts';
-import type { Presence } from './presence.ts';
 import type { Requests } from './requests.ts';
 import type { AntiEntropy } from './anti-entropy.ts';
-import { AcknowledgementsDue } from './due-messages.ts';
 import type { Link, PeerRecord } from './peers.ts';
 import type { DiskSummary, History } from '../history/history.ts';
 import { foldClock, unfoldClock } from '../../sync/fold-clock.ts';
@@ -63,15 +61,12 @@ export interface AcknowledgementsContext {
   readonly antiEntropy: AntiEntropy;
   readonly nowMs: () => number;
   readonly send: (link: Link, lane: Lane, message: SyncMessage, routine?: string) => void;
-  readonly coalesces: boolean;
-  readonly presence: Pick<Presence, 'acceptsBundles' | 'fieldOf'>;
   readonly trace: (event: TraceEvent) => void;
   readonly acknowledged: (peer: ReplicaId, clock: ReadonlyVectorClock) => void;
 }
 
 export class Acknowledgements {
   readonly #context: AcknowledgementsContext;
-  readonly #due = new AcknowledgementsDue();
   #durableChangedMs = -Infinity;
   /** Belongs to that very root, which changes as soon as the disk holds one batch more. */
   #hash: { readonly root: Uint8Array; readonly bytes: Uint8Array } | undefined;
@@ -91,21 +86,6 @@ export class Acknowledgements {
     return this.#summary?.count ?? this.#context.merkleTree.size;
   }
 
-  nextDueMs(): number {
-    return this.#due.nextDueMs();
-  }
-
-  tick(nowMs: number): void {
-    const { upByPeer } = this.#context;
-    for (const author of this.#due.drainForAuthors(nowMs)) {
-      const link = upByPeer.get(author);
-      if (link !== undefined && !this.#piggybacks(author)) this.#sendEntries(link, [author]);
-    }
-    const logs = this.#due.drainForAll(nowMs);
-    if (logs.length === 0) return;
-    for (const [peer, link] of upByPeer) if (!this.#piggybacks(peer)) this.#sendEntries(link, logs);
-  }
-
   /**
    * The disk has batches of ours. A peer that writes should not be asked for its clock at every
    * heartbeat.
@@ -114,20 +94,11 @@ export class Acknowledgements {
     this.#durableChangedMs = this.#context.nowMs();
   }
 
-  /** The disk has batches of others: acknowledge them to each author soon, and to everyone later. */
+  /** The disk has batches of others. Their authors are notified at once, and others with the next heartbeat. */
   storedOthers(batches: readonly Batch[]): void {
-    const nowMs = this.#context.nowMs();
-    this.#durableChangedMs = nowMs;
+    this.#durableChangedMs = this.#context.nowMs();
     const logs = new Set(batches.map(batch => this.#context.log.nameOf(batch)));
-    for (const [peer, link] of this.#context.upByPeer) {
-      // An author is notified at once, and everyone else with the next heartbeat.
-      if (this.#piggybacks(peer)) this.#sendEntries(link, logs, !logs.has(peer));
-    }
-    const peers = [...this.#context.upByPeer.keys()];
-    if (!this.#context.coalesces || !peers.every(peer => this.#piggybacks(peer))) this.#due.add(logs, nowMs);
-  }
-  #piggybacks(peer: ReplicaId): boolean {
-    return this.#context.coalesces && this.#context.presence.acceptsBundles(peer);
+    for (const [peer, link] of this.#context.upByPeer) this.#sendEntries(link, logs, !logs.has(peer));
   }
 
   /** Our durable clock and the root over what it covers, in eight bytes, for a heartbeat. */
@@ -199,22 +170,17 @@ export class Acknowledgements {
     this.#note(link, peer, clock);
     link.root = lacksSignatures ? undefined : message.root?.slice();
     if (message.asks) this.sendClock(link, false, 'control');
-    if (!message.partial && durable.size > clockSentMax) {
-      // The peer has few logs yet, or its version does not know heads. Then only changes show it that there
-      // is more.
-      link.sendsWholeClocks = clock.size > clockSentMax;
-      this.#sendChanges(link, link.sendsWholeClocks ? clockSentMax : changesForNewcomers);
-    }
+    // The peer has few logs yet, and only changes show it that there is more.
+    if (!message.partial && durable.size > clockSentMax) this.#sendChanges(link, changesForNewcomers);
     this.#learned(link, peer, !message.partial);
     if (message.root !== undefined) antiEntropy.onClock(link, peer, clock, message.root);
-    if (lacksSignatures) this.#askBeyondClock(link, peer);
+    if (lacksSignatures) this.#askBeyondClock(link);
   }
 
   /** The peer lacks inner signatures, and has packs that its clock does not show. */
-  #askBeyondClock(link: Link, peer: ReplicaId): void {
-    const { presence, log, send } = this.#context;
-    if (link.clock.ahead === 0 && presence.fieldOf(peer, 'packs') === true)
-      send(link, 'data', { type: 'request', goesOn: false, clock: log.clock });
+  #askBeyondClock(link: Link): void {
+    const { log, send } = this.#context;
+    if (link.clock.ahead === 0) send(link, 'data', { type: 'request', goesOn: false, clock: log.clock });
   }
 
   headsCame(link: Link, peer: ReplicaId, message: Extract<SyncMessage, { type: 'heads' }>): void {
@@ -240,8 +206,7 @@ export class Acknowledgements {
   #learned(link: Link, peer: ReplicaId, isWhole: boolean): void {
     const { requests, trace } = this.#context;
     trace({ type: 'clocks-exchanged', peer, behind: link.clock.ahead, ahead: link.clock.behind });
-    // Runs that were recorded without `coalesces` must replay as they were.
-    const isFirst = link.resyncing || (isWhole && link.isPeerBack && this.#context.coalesces);
+    const isFirst = link.resyncing || (isWhole && link.isPeerBack);
     if (isWhole) {
       link.resyncing = false;
       link.isPeerBack = false;
@@ -283,7 +248,7 @@ export class Acknowledgements {
   }
 
   #disagrees(link: Link): void {
-    const writtenWithinMs = heartbeatEveryMs + (this.#context.coalesces ? coalescedMsMax / 2 : 0);
+    const writtenWithinMs = heartbeatEveryMs + coalescedMsMax / 2;
     const writing = this.#context.nowMs() - this.#durableChangedMs < writtenWithinMs;
     if (writing && ++link.disagreements <= disagreementsMax) return;
     link.disagreements = 0;

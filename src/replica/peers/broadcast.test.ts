@@ -78,7 +78,6 @@ describe('one member of a broadcast tree', () => {
       nowMs: () => clock.ms,
       isCrowd: () => isCrowd,
       neighbours: () => [idOf(1), idOf(2), idOf(3)],
-      hasTrees: peer => peer !== idOf(3),
       roundTripMsTo: () => roundTripMs,
       send: (peer, message) => sent.push({ peer, message }),
     });
@@ -116,14 +115,6 @@ describe('one member of a broadcast tree', () => {
     for (let n = 0; n <= knownPeersMax; n++) broadcast.pruned(idOf(1), idOf(100 + n));
     expect(broadcast.eager(idOf(100))).toContain(idOf(1));
     expect(broadcast.eager(idOf(101))).not.toContain(idOf(1));
-  });
-
-  test('[SYNC78] a link to a version with one tree stays eager in both directions', () => {
-    const { broadcast, sent } = alone(true);
-    for (const peer of [1, 3]) broadcast.came(idOf(peer), batchOf(1), true);
-    broadcast.pruned(idOf(3), undefined);
-    expect(sent).toEqual([{ peer: idOf(3), message: { type: 'graft', keys: [] } }]);
-    expect(broadcast.eager(idOf(0))).toContain(idOf(3));
   });
 
   test.each([

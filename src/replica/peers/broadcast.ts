@@ -14,8 +14,7 @@
  *
  * Departures. The paper has one tree for all authors. But concurrent batches cross on different
  * links and prune those, so a few typists cut a shared tree into pieces. Here each author has a tree,
- * which also follows the fastest paths from that author. Versions up to 1.1 cannot prune by author:
- * a link to one stays eager in both directions (SYNC78).
+ * which also follows the fastest paths from that author.
  *
  * Up to `fullMeshMax` members nothing is passed on: each author has a link with everyone.
  */
@@ -46,8 +45,6 @@ export interface BroadcastContext {
   isCrowd(): boolean;
   /** The members of the active view that have a link. */
   neighbours(): Iterable<ReplicaId>;
-  /** Whether the peer has announced that it keeps a tree for each author. */
-  hasTrees(peer: ReplicaId): boolean;
   roundTripMsTo(peer: ReplicaId): number | undefined;
   send(peer: ReplicaId, message: SyncMessage): void;
 }
@@ -117,7 +114,7 @@ export class Broadcast {
     const tree = this.#treeOf(author);
     if (isFirst) tree.parent = peer;
     const isRedundant = tree.parent !== undefined && tree.parent !== peer;
-    if (isRedundant && this.#context.hasTrees(peer)) this.#context.send(peer, { type: 'prune', author });
+    if (isRedundant) this.#context.send(peer, { type: 'prune', author });
   }
 
   /** The signature of a pushed batch holds. */
@@ -161,10 +158,8 @@ export class Broadcast {
       this.#context.send(peer, { type: 'push', batch: batch.bytes });
     }
   }
-  pruned(peer: ReplicaId, author: ReplicaId | undefined): void {
-    if (author !== undefined) this.#treeOf(author).lazy.add(peer);
-    // A peer with one tree has stopped pushing to us too, even its own batches. This undoes that.
-    else this.#context.send(peer, { type: 'graft', keys: [] });
+  pruned(peer: ReplicaId, author: ReplicaId): void {
+    this.#treeOf(author).lazy.add(peer);
   }
 
   tick(nowMs: number): void {

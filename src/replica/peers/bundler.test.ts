@@ -21,13 +21,8 @@ const [a, b, c] = [Uint8Array.of(1), Uint8Array.of(2), Uint8Array.of(3)];
 
 test('[SYNC130] a routine message waits for the next one on its link, or for a second, and the latest of its kind counts', () => {
   let nowMs = 0;
-  const bundler = new Bundler(
-    linkId => linkId !== 'released',
-    () => nowMs,
-  );
-  expect(
-    sentBy(bundler.pack([send('x', a, 'kind'), send('y', a, 'kind'), send('released', a, 'kind')])),
-  ).toEqual([a]);
+  const bundler = new Bundler(() => nowMs);
+  expect(sentBy(bundler.pack([send('x', a, 'kind'), send('y', a, 'kind')]))).toEqual([]);
   expect(bundler.pack([send('x', b, 'kind')])).toEqual([]);
   expect(sentBy(bundler.pack([send('x', c)]))).toEqual([encodeBundle([b, c])]);
   nowMs = 1100;
@@ -41,12 +36,7 @@ test('[SYNC130] bundles hold every message in order, and fit into a packet', () 
   );
   fc.assert(
     fc.property(messages, all => {
-      const sent = sentBy(
-        new Bundler(
-          () => true,
-          () => 0,
-        ).pack(all.map(bytes => send('x', bytes))),
-      );
+      const sent = sentBy(new Bundler(() => 0).pack(all.map(bytes => send('x', bytes))));
       expect(sent.flatMap(unbundled)).toEqual(all);
       for (const bundle of sent.filter(isBundle)) expect(bundle.length).toBeLessThanOrEqual(bundleBytesMax);
     }),
@@ -65,7 +55,7 @@ test('a bundle has these bytes, and one that is cut off, nested or too long is r
   expect(bad.map(bytes => decodeBundle(bytes).ok)).toEqual([false, false, false, false]);
 });
 
-/** Eight members with three voters. In a scene, replicas 2 and 5 behave as released ones do. */
+/** Eight members with three voters. */
 function idleGroup(): { scene: Scene; groupOf: (index: number) => RaftGroup } {
   const scene = new Scene({ replicas: 8, seed: 'idle' });
   scene.run(10_000);
@@ -95,7 +85,7 @@ function idleGroup(): { scene: Scene; groupOf: (index: number) => RaftGroup } {
 }
 
 test(
-  '[SYNC130] an idle link carries one message a second, except between Raft voters and to peers of older releases',
+  '[SYNC130] an idle link carries one message a second, except between Raft voters',
   { tags: 'rest' },
   () => {
     const { scene, groupOf } = idleGroup();
@@ -105,8 +95,7 @@ test(
       const sendOn = session.send.bind(session);
       session.send = (linkId, lane, bytes) => {
         const to = scene.world.network.find(linkId)!.node;
-        if ([index, to].some(end => end % 3 === 2)) expect(isBundle(bytes)).toBe(false);
-        else if (!groupOf(index).votesWithOthers || !groupOf(to).votesWithOthers)
+        if (!groupOf(index).votesWithOthers || !groupOf(to).votesWithOthers)
           counts.set(`${index} ${to}`, (counts.get(`${index} ${to}`) ?? 0) + 1);
         return sendOn(linkId, lane, bytes);
       };
@@ -114,7 +103,7 @@ test(
     const { index: applied } = groupOf(0).machine!;
     scene.run(20_000);
     expect(groupOf(0).machine!.index).toBe(applied);
-    expect(counts.size).toBeGreaterThanOrEqual(24);
+    expect(counts.size).toBe(50);
     expect(Math.max(...counts.values())).toBeLessThanOrEqual(21);
   },
 );
@@ -122,7 +111,7 @@ test(
 test('[SYNC130] a decision reaches idle learners without waiting for a heartbeat', { tags: 'slow' }, () => {
   const { scene, groupOf } = idleGroup();
   const before = groupOf(0).machine!.index;
-  const learner = scene.running().find(({ index }) => index % 3 !== 2 && !groupOf(index).votesWithOthers)!;
+  const learner = scene.running().find(({ index }) => !groupOf(index).votesWithOthers)!;
   learner.process.withRaftGroup(group => group.request({ type: 'offer', resource: 'boat', places: 1 }, 1));
   const isEverywhere = () => scene.running().every(({ index }) => groupOf(index).machine!.index > before);
   expect(scene.runUntil(isEverywhere, 300)).toBeDefined();

@@ -1,7 +1,6 @@
 /**
  * Piggybacking (SYNC130). A routine message waits for the next control message on its link, which is
- * the heartbeat at the latest, and all control messages of one step leave as one bundle. A peer that
- * has not announced bundles gets every message at once and by itself.
+ * the heartbeat at the latest, and all control messages of one step leave as one bundle.
  */
 import { heartbeatEveryMs } from '../../membership/config.ts';
 import type { LinkId } from '../../net/transport.ts';
@@ -22,12 +21,10 @@ interface Waiting {
 }
 
 export class Bundler {
-  readonly #acceptsBundles: (linkId: LinkId) => boolean;
   readonly #nowMs: () => number;
   readonly #waiting = new Map<LinkId, Waiting>();
 
-  constructor(acceptsBundles: (linkId: LinkId) => boolean, nowMs: () => number) {
-    this.#acceptsBundles = acceptsBundles;
+  constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
   }
 
@@ -45,7 +42,7 @@ export class Bundler {
     // A link's bundle takes the place of its first message, and so stays ahead of a `drop-link`.
     const order: (Effect | LinkId)[] = [];
     for (const effect of effects) {
-      if (effect.type !== 'send' || effect.lane !== 'control' || !this.#acceptsBundles(effect.linkId)) {
+      if (effect.type !== 'send' || effect.lane !== 'control') {
         order.push(effect);
         continue;
       }

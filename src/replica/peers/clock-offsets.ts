@@ -9,18 +9,13 @@
  *     −2 h    0    0    the middle is right: the first is warned, and nobody else
  *     −2 h    0         two middles: nobody knows who is wrong, so both are warned that they differ
  *
- * A message travels for less time than what counts as a difference. Peers of earlier versions do not send
- * their time. For them we take the stamp of what they have just written, and they notify us when our stamp is
- * ahead of their clock.
+ * A message travels for less time than what counts as a difference.
  */
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { clockDriftMaxMs } from '../../base/limits.ts';
 import type { Link } from './peers.ts';
 
-/**
- * How often we send our wall-clock time. A peer that cannot read that is notified at most this often of how
- * far its clock is ahead.
- */
+/** How often we send our wall-clock time. */
 export const sendClockEveryMs = 30_000;
 /** A peer's time counts for this long: a connected peer sends it again before then. */
 export const validForMs = 3 * sendClockEveryMs;
@@ -29,8 +24,6 @@ export interface ClockOffset {
   /** Their clock minus ours. */
   readonly byMs: number;
   readonly atMs: number;
-  /** True if they sent the time themselves; otherwise it was read from a stamp. */
-  readonly isReported: boolean;
 }
 
 export interface ClockNote {

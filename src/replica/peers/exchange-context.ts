@@ -1,5 +1,5 @@
 /** What the sync protocol needs from its replica. */
-import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
+import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
 import type { TraceEvent } from '../../base/trace.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
@@ -30,8 +30,6 @@ export interface ExchangeContext {
   /** Packs (compressed runs of batches) from this peer are still being checked. */
   readonly isUnpacking?: (peer: ReplicaId | undefined) => boolean;
   readonly presence: Presence;
-  /** As in `ReplicaConfig`. */
-  readonly coalesces: boolean;
   nowMs(): number;
   wallMs(): number;
   newToken(): Token;
@@ -49,8 +47,6 @@ export interface ExchangeContext {
   /** Hands a message to the Raft group. False if it is not a Raft group message. */
   agreed(peer: ReplicaId, bytes: Uint8Array): boolean;
   verifyingBytes(): number;
-  /** The content of a text; undefined if it was never edited. */
-  textOf(documentId: DocumentId): string | undefined;
   /** Our calls to membership about links, and its answers. */
   readonly members: LinkTableContext['members'] & {
     message(peer: ReplicaId, bytes: Uint8Array): void;

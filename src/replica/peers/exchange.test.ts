@@ -3,9 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../base/ids.ts';
 import { stateHash } from '../../clocks/state-hash.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { decodeSyncMessage, protocolVersion, type SyncMessage } from '../../sync/messages.ts';
+import { decodeSyncMessage, type SyncMessage } from '../../sync/messages.ts';
 import { graceMs } from './requests.ts';
-import { acknowledgeEveryMs } from './due-messages.ts';
 import { gatherMs } from '../disk/write-queue.ts';
 import { Presence } from './presence.ts';
 import { Author, clientOf, Lone, presenceUpdate } from '../lone.testing.ts';
@@ -28,7 +27,7 @@ describe('links', () => {
     expect(lone.sent.map(({ message }) => message.type)).toEqual(['hello']);
     lone.pass(1800);
     expect(lone.sentOf('hello').map(({ heard }) => heard)).toEqual([false, false, false, false]);
-    lone.receive('link', { type: 'hello', version: protocolVersion, replicaId: other('b'), heard: false });
+    lone.receive('link', { type: 'hello', replicaId: other('b'), heard: false });
     expect(lone.sentOf('hello').at(-1)?.heard).toBe(true);
     const said = lone.sentOf('hello').length;
     lone.pass(2000);
@@ -43,20 +42,17 @@ describe('links', () => {
     expect(lone.replica.clock.size).toBe(1);
   });
 
-  test('[SYNC15] another version, our own name and a changed name end the link', () => {
+  test('[SYNC15] our own name and a changed name end the link', () => {
     const lone = new Lone();
-    const hello = (replicaId: ReplicaId, version = protocolVersion): SyncMessage => ({
+    const hello = (replicaId: ReplicaId): SyncMessage => ({
       type: 'hello',
-      version,
       replicaId,
       heard: true,
     });
-    for (const linkId of ['version', 'self', 'changed']) lone.step({ type: 'link-up', linkId });
-    lone.receive('version', hello(other('b'), protocolVersion - 1));
+    for (const linkId of ['self', 'changed']) lone.step({ type: 'link-up', linkId });
     lone.receive('self', hello(lone.replica.replicaId));
     lone.receive('changed', hello(other('c')), hello(other('c')), hello(other('d')));
     expect(lone.drops).toEqual([
-      { linkId: 'version', reason: 'protocol-version' },
       { linkId: 'self', reason: 'ourselves' },
       { linkId: 'changed', reason: 'changed-name' },
     ]);
@@ -67,7 +63,6 @@ describe('links', () => {
     lone.step({ type: 'link-up', linkId: 'liar', replicaId: other('b') });
     lone.receive('liar', {
       type: 'hello',
-      version: protocolVersion,
       replicaId: author.replicaId,
       heard: true,
     });
@@ -77,7 +72,6 @@ describe('links', () => {
     lone.step({ type: 'link-up', linkId: 'honest', replicaId: author.replicaId });
     lone.receive('honest', {
       type: 'hello',
-      version: protocolVersion,
       replicaId: author.replicaId,
       heard: true,
     });
@@ -171,7 +165,7 @@ describe('asking', () => {
   });
 
   test('[SYNC21] an author that says hello again, as after its network was off, is asked at once', () => {
-    const lone = new Lone({ coalesces: true });
+    const lone = new Lone();
     const author = new Author(1);
     lone.attachNetwork('link', author.replicaId);
     lone.batches('link', author.certificate());
@@ -181,7 +175,6 @@ describe('asking', () => {
     expect(lone.sentOf('request')).toEqual([]);
     lone.receive('link', {
       type: 'hello',
-      version: protocolVersion,
       replicaId: author.replicaId,
       heard: true,
     });
@@ -322,7 +315,7 @@ describe('asking', () => {
     lone.sent.length = 0;
     for (let i = 0; i < 10; i++)
       lone.receive('link', { type: 'batches', batches: [author.write('x').bytes] });
-    lone.pass(gatherMs + acknowledgeEveryMs + 100);
+    lone.pass(gatherMs + 100);
     expect(lone.sentOf('clock').filter(({ partial }) => partial)).toEqual([
       { type: 'clock', partial: true, asks: false, clock: author.clock(), root: undefined },
     ]);

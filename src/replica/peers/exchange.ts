@@ -18,7 +18,6 @@ import type { Batch } from '../../sync/batch.ts';
 import { decodeBundle, isBundle } from '../../sync/bundle.ts';
 import { decodeSyncMessage, encodeSyncMessage, type SyncMessage } from '../../sync/messages.ts';
 import { Acknowledgements } from './acknowledgements.ts';
-import { answerPreview } from './preview.ts';
 import { Requests } from './requests.ts';
 import { WallClocks } from './wall-clocks.ts';
 import { AntiEntropy } from './anti-entropy.ts';
@@ -62,13 +61,7 @@ export class Exchange {
       },
     });
     const { links, peers, upByPeer } = this.linkTable;
-    this.bundler = new Bundler(
-      linkId => {
-        const peer = context.coalesces ? links.get(linkId)?.peer : undefined;
-        return peer !== undefined && context.presence.acceptsBundles(peer);
-      },
-      () => context.nowMs(),
-    );
+    this.bundler = new Bundler(() => context.nowMs());
     const shared = { ...context, links, peers, upByPeer };
     const sendData = (link: Link, message: SyncMessage) => this.#send(link, 'data', message);
     const give = (link: Link, logIndexes: readonly number[], given = (): void => undefined): void => {
@@ -94,7 +87,6 @@ export class Exchange {
     this.presence = new PresenceExchange(context, upByPeer, send, () => this.stateHash());
     this.#wallClocks = new WallClocks({
       ...shared,
-      sendData,
       sendClock: isRoutine => this.presence.scheduleClock(isRoutine === true),
     });
     this.#acknowledgements = new Acknowledgements({
@@ -107,7 +99,6 @@ export class Exchange {
 
   nextDueMs(): number | undefined {
     const due = Math.min(
-      this.#acknowledgements.nextDueMs(),
       this.presence.nextDueMs(),
       this.#requests.nextDueMs(),
       this.pushes.broadcast.nextDueMs(),
@@ -120,7 +111,6 @@ export class Exchange {
     this.#wallClocks.tick(nowMs);
     this.linkTable.tick(nowMs);
     this.#requests.tick(nowMs);
-    this.#acknowledgements.tick(nowMs);
     this.#antiEntropy.tick(nowMs);
     this.pushes.broadcast.tick(nowMs);
     this.presence.tick(nowMs);
@@ -226,9 +216,6 @@ export class Exchange {
       case 'prune':
         this.pushes.broadcast.pruned(peer, message.author);
         break;
-      case 'ahead':
-        this.#wallClocks.reportedAhead(link, message.byMs);
-        break;
       case 'end':
         this.#requests.answerEnded(link, message.more);
         this.#context.history?.()?.unverified?.answerEnded(link);
@@ -245,14 +232,6 @@ export class Exchange {
       case 'want':
         this.#antiEntropy.give(link, message.keys);
         break;
-      case 'look': {
-        const shown = answerPreview(this.#context, link, message.documentId);
-        if (shown !== undefined) this.#send(link, 'data', shown);
-        break;
-      }
-      case 'shown':
-        this.#context.refuse('shown: not asked', peer);
-        break;
       default:
         assertNever(message);
     }
@@ -262,7 +241,6 @@ export class Exchange {
     const { log } = this.#context;
     const [batch] = this.#context.received([bytes], peer);
     if (batch === undefined) return;
-    if (batch.replicaId === peer) this.#wallClocks.stamped(link, batch.stamp.wallMs);
     this.#antiEntropy.came(link, batch.id);
     this.pushes.broadcast.came(peer, batch, !log.has(batch.id, batch) && !log.isWaiting(batch.id));
   }
@@ -297,7 +275,7 @@ export class Exchange {
 
   /** Drops the presence of a member that has left or failed. */
   memberChanged(peer: ReplicaId, state: MemberState): void {
-    if (state === 'alive') this.presence.memberCame(peer);
+    if (state === 'alive') this.presence.notices.memberCame(peer);
     if (state === 'alive' || state === 'suspect') return;
     this.presence.notices.memberGone(peer);
     this.#context.presence.forget(peer);

@@ -10,7 +10,7 @@ import { heartbeatEveryMs, wakeAfterMs } from '../../membership/config.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import { HeldClock } from '../../sync/held-clock.ts';
-import { protocolVersion, type SyncMessage } from '../../sync/messages.ts';
+import type { SyncMessage } from '../../sync/messages.ts';
 import type { LinkedPeer } from '../raft-group/config.ts';
 import type { Effect } from '../effects.ts';
 import { dropAfterMs, helloEveryMs, openLink, silentAfterMs, type Link, type PeerRecord } from './peers.ts';
@@ -150,12 +150,12 @@ export class LinkTable {
     link.helloSentMs = this.#context.nowMs();
     const heard = link.peer !== undefined;
     const { replicaId } = this.#context;
-    this.#context.sendHello(link, { type: 'hello', version: protocolVersion, replicaId, heard });
+    this.#context.sendHello(link, { type: 'hello', replicaId, heard });
   }
 
-  hello(link: Link, { version, replicaId, heard }: Extract<SyncMessage, { type: 'hello' }>): void {
-    if (version !== protocolVersion || replicaId === this.#context.replicaId) {
-      this.drop(link, version === protocolVersion ? 'ourselves' : 'protocol-version');
+  hello(link: Link, { replicaId, heard }: Extract<SyncMessage, { type: 'hello' }>): void {
+    if (replicaId === this.#context.replicaId) {
+      this.drop(link, 'ourselves');
       return;
     }
     if (link.proven !== undefined && link.proven !== replicaId) {

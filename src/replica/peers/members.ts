@@ -10,7 +10,6 @@ import type { MemberRecord, Role } from '../../membership/record.ts';
 import type { MemberState } from '../../membership/table.ts';
 import type { Counters } from '../../base/trace.ts';
 import type { Lane } from '../../net/transport.ts';
-import { protocolVersion } from '../../sync/messages.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { Effect, Token } from '../effects.ts';
 import { cleanName, type Profile } from './profile.ts';
@@ -82,7 +81,6 @@ export class Members {
       deviceKey: device.deviceKey,
       slot: tabIndex,
       logIncarnation: incarnation,
-      versions: [protocolVersion],
       profile: this.#publishedProfile,
       stateHash: () => context.stateHash(),
       reaches: session => this.#discovered.has(session),

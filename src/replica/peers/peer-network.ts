@@ -28,7 +28,6 @@ export interface PeerNetworkHost extends Pick<
   | 'acknowledged'
   | 'agreed'
   | 'verifyingBytes'
-  | 'textOf'
   | 'history'
   | 'isUnpacking'
 > {
@@ -48,7 +47,7 @@ export class PeerNetwork {
     const { config, log, writeQueue, emit } = host;
     const { replicaId, session, crypto, clock } = config;
     this.#replicaId = replicaId;
-    this.presence = new Presence(replicaId, config.coalesces, config.packs);
+    this.presence = new Presence(replicaId);
     this.members = new Members({
       ...host,
       // Membership asks once for each round of heartbeats.
@@ -77,7 +76,6 @@ export class PeerNetwork {
       durable: writeQueue.durable,
       merkleTree: writeQueue.merkleTree,
       heads: writeQueue.heads,
-      coalesces: config.coalesces === true,
       isBehind: () => config.gate?.isBehind === true,
       nowMs: () => clock.monotonicMs(),
       wallMs: () => clock.wallMs(),

@@ -38,11 +38,6 @@ export interface Link {
   readonly clock: HeldClock;
   /** The start of the Merkle root over `clock`, if the peer has sent it or its heartbeat matches ours. */
   root?: Uint8Array | undefined;
-  /**
-   * It sends whole clocks however many logs there are: an earlier version, which does not understand `heads`
-   * either.
-   */
-  sendsWholeClocks: boolean;
   /** How many heads in a row did not show what differs. A walk can. */
   unexplained: number;
   /** We wait for its first whole clock since the link came up. */
@@ -57,14 +52,8 @@ export interface Link {
   askAtMs: number | undefined;
   /** How far its clock is from ours, as last measured. */
   clockOffset: ClockOffset | undefined;
-  /** When we last notified it that its stamps are ahead. */
-  reportedAheadMs: number;
   /** How far its last request was answered, in our order of delivery. */
   servedTo: number;
-  /** Replaces fields of our presence on this link. */
-  presence?: object;
-  /** It has asked for a preview: `preview.ts`. */
-  looked: boolean;
 }
 
 export function openLink(linkId: LinkId, clock: HeldClock, nowMs: number, proven?: ReplicaId): Link {
@@ -77,7 +66,6 @@ export function openLink(linkId: LinkId, clock: HeldClock, nowMs: number, proven
     heardMs: nowMs,
     silent: false,
     clock,
-    sendsWholeClocks: false,
     unexplained: 0,
     resyncing: true,
     isPeerBack: false,
@@ -85,9 +73,7 @@ export function openLink(linkId: LinkId, clock: HeldClock, nowMs: number, proven
     disagreements: 0,
     askAtMs: undefined,
     clockOffset: undefined,
-    reportedAheadMs: -Infinity,
     servedTo: 0,
-    looked: false,
   };
 }
 

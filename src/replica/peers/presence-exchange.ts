@@ -6,7 +6,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import { fullMeshMax } from '../../base/limits.ts';
 import type { Lane } from '../../net/transport.ts';
 import { HeldClock } from '../../sync/held-clock.ts';
-import { PresenceDue } from './due-messages.ts';
+import { PresenceDue } from './presence-due.ts';
 import { Notices } from './notices.ts';
 import type { Link } from './peers.ts';
 import type { ExchangeContext, Send } from './exchange-context.ts';
@@ -67,9 +67,7 @@ export class PresenceExchange {
     return Math.min(this.#due.nextDueMs(), this.notices.nextDueMs());
   }
   tick(nowMs: number): void {
-    const { members, coalesces } = this.#context;
-    // The Lab's replicas do not coalesce, and its shared links replay as they were recorded.
-    const isSomeoneUnlinked = coalesces && members.presentCount > this.#links.size + 1;
+    const isSomeoneUnlinked = this.#context.members.presentCount > this.#links.size + 1;
     this.#unlinkedSinceMs = isSomeoneUnlinked ? Math.min(this.#unlinkedSinceMs, nowMs) : Infinity;
     this.notices.tick(nowMs);
     if (this.#due.drain(nowMs)) for (const link of this.#links.values()) this.sendTo(link, 'control');
@@ -88,7 +86,7 @@ export class PresenceExchange {
 
   /** Schedules an update for the sake of its wall clock. A routine one may wait for a heartbeat. */
   scheduleClock(isRoutine: boolean): void {
-    if (isRoutine && this.#context.coalesces) this.#isClockDue = true;
+    if (isRoutine) this.#isClockDue = true;
     else this.#due.changed('moved', this.#context.nowMs());
   }
 
@@ -104,12 +102,6 @@ export class PresenceExchange {
     this.notices.presenceChanged();
   }
 
-  memberCame(peer: ReplicaId): void {
-    const { members, presence } = this.#context;
-    this.notices.memberCame(peer);
-    if (members.presentCount > fullMeshMax && presence.announceTrees()) this.sendNow();
-  }
-
   /** Returns the sender's wall clock, if the update has it. */
   receive(peer: ReplicaId, update: Uint8Array): number | undefined {
     const taken = this.#context.presence.receive(peer, update);
@@ -123,7 +115,7 @@ export class PresenceExchange {
    * what comes before.
    */
   sendTo(link: Link, lane: Lane = 'data'): void {
-    const update = this.#context.presence.update(this.#context.wallMs(), link.presence);
+    const update = this.#context.presence.update(this.#context.wallMs());
     this.#send(link, lane, { type: 'presence', update });
   }
 }

@@ -38,16 +38,13 @@ function clientIdOf(replicaId: ReplicaId): number {
 export class Presence {
   readonly #ownId: ReplicaId;
   readonly #awareness: Awareness;
-  readonly #announced: { readonly bundles?: true; readonly packs?: true; trees?: true };
   /** Peers' states, parsed at most once per peer. */
   readonly #parsed = new Map<
     ReplicaId,
     { readonly state: unknown; readonly presence: PresenceState | undefined }
   >();
 
-  /** We announce whether we accept `bundles` (`bundler.ts`) and `packs`. */
-  constructor(ownId: ReplicaId, bundles = false, packs = false) {
-    this.#announced = { ...(bundles && { bundles }), ...(packs && { packs }) };
+  constructor(ownId: ReplicaId) {
     this.#ownId = ownId;
     const document = { clientID: clientIdOf(ownId), on: () => undefined, off: () => undefined };
     this.#awareness = new Awareness(document as unknown as ConstructorParameters<typeof Awareness>[0]);
@@ -57,29 +54,18 @@ export class Presence {
   }
 
   set(state: PresenceState): void {
-    this.#awareness.setLocalState({ ...state, ...this.#announced });
-  }
-
-  /**
-   * From now on our state announces that we keep a tree for each author (`broadcast.ts`). False if it did
-   * before.
-   */
-  announceTrees(): boolean {
-    if (this.#announced.trees) return false;
-    this.#announced.trees = true;
-    this.#awareness.setLocalStateField('trees', true);
-    return true;
+    this.#awareness.setLocalState({ ...state });
   }
 
   /**
    * The update to send: our own state alone. `wallMs`: what our clock shows, for peers that get it
    * at once.
    */
-  update(wallMs?: number, fields?: object): Uint8Array {
+  update(wallMs?: number): Uint8Array {
     const own = clientIdOf(this.#ownId);
     const state = this.#awareness.getLocalState();
     if (wallMs === undefined || state === null) return encodeAwarenessUpdate(this.#awareness, [own]);
-    return encodeAwarenessUpdate(this.#awareness, [own], new Map([[own, { ...state, ...fields, wallMs }]]));
+    return encodeAwarenessUpdate(this.#awareness, [own], new Map([[own, { ...state, wallMs }]]));
   }
 
   /**
@@ -127,10 +113,6 @@ export class Presence {
     removeAwarenessStates(this.#awareness, [clientIdOf(peer)], 'gone');
     this.#awareness.meta.delete(clientIdOf(peer));
     this.#parsed.delete(peer);
-  }
-
-  acceptsBundles(peer: ReplicaId): boolean {
-    return this.fieldOf(peer, 'bundles') === true;
   }
 
   /** One field of a peer's state, not validated. */

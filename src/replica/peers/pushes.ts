@@ -23,7 +23,6 @@ export class Pushes {
       nowMs: () => context.nowMs(),
       isCrowd: () => context.members.presentCount > fullMeshMax,
       neighbours: () => [...context.members.active].filter(peer => links.has(peer)),
-      hasTrees: peer => context.presence.fieldOf(peer, 'trees') === true,
       roundTripMsTo: peer => context.members.roundTripMsTo(peer),
       send: (peer, message) => {
         const link = this.#links.get(peer);

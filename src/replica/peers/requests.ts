@@ -253,11 +253,6 @@ export class Requests {
       link.askAtMs = this.#context.nowMs() + graceMs;
       return;
     }
-    // An earlier version cannot read a clock of so many logs.
-    if (link.sendsWholeClocks && this.#context.log.clock.size > clockSentMax) {
-      this.#context.walk(link);
-      return;
-    }
     const { linkId } = link;
     const from = this.#missing(link);
     this.#request = { linkId, touchedMs: this.#context.nowMs(), underWay: 0, goOn: 0, from };

@@ -9,7 +9,6 @@ import { nobleCrypto as crypto } from '../../base/crypto.ts';
 import { Wiring } from '../wiring.ts';
 import { epochIdOf, signedBytes } from './epoch-record.ts';
 import { Groups, spaceId, type Tab, type TabOptions } from './groups.testing.ts';
-import { Released } from './released.testing.ts';
 import {
   alwaysOn,
   ask,
@@ -59,24 +58,6 @@ function goOn(tabs: readonly [Tab, ...Tab[]], ...kept: readonly string[]): void 
   }
 }
 
-test('[LOCK13] without an access list a member sends and stores its epoch record as the first release does', async () => {
-  const played = async (options: TabOptions) => {
-    const world = new Groups();
-    const charters = new Set<string>();
-    world.onSend = (_from, _to, bytes) => {
-      if (bytes[0] === 0xd3) charters.add(toHex(bytes));
-    };
-    const ana = await world.add({ isFounder: true, ...options });
-    await world.add(options);
-    world.pass(100);
-    const { agreement } = await ana.store.load();
-    return { charters: [...charters], rows: agreement.map(({ key, value }) => [toHex(key), toHex(value)]) };
-  };
-  const now = await played({});
-  expect([now.charters.length, now.rows.length]).toEqual([1, 2]);
-  expect(now).toEqual(await played({ Group: Released }));
-});
-
 test('[AGREE26] an epoch record of version 2 keeps its bytes, and its signature and id cover the access lists', () => {
   const record = {
     epoch: 3,
@@ -112,13 +93,11 @@ test(
     await follow(lock, ana, bo);
     renewed(ana, bo);
     const { options } = ana;
-    for (const unaware of [{ Group: Released }, {}]) {
-      ana.kill();
-      ana.options = unaware;
-      await ana.open();
-      world.until(() => ana.group.view().state === 'waiting');
-      world.pass(100);
-    }
+    ana.kill();
+    ana.options = {};
+    await ana.open();
+    world.until(() => ana.group.view().state === 'waiting');
+    world.pass(100);
     ana.options = options;
     await ana.follow(lock);
     goOn([ana, bo]);

@@ -94,8 +94,6 @@ export interface RaftGroupHost {
   readonly replicaId: ReplicaId;
   readonly deviceKey: Uint8Array;
   readonly deviceId: DeviceId;
-  /** As in `ReplicaConfig`. */
-  readonly coalesces?: boolean | undefined;
   /** Undefined in a space without an access list. */
   readonly gate?: { readonly access: RaftGroupAccess; readonly generation?: number } | undefined;
   deviceOf(peer: ReplicaId): DeviceId | undefined;

@@ -48,8 +48,6 @@ export interface TabOptions {
   /** Begins with a copy of this tab's store, as its device, elsewhere. */
   readonly copyOf?: Tab;
   readonly isOriginal?: boolean;
-  /** That of a released version. */
-  readonly Group?: typeof RaftGroup;
   /** It has found out that its store is a copy. */
   readonly isCopy?: boolean;
   /** The access lists that it works under. Only tabs under the same ones have links. */
@@ -144,8 +142,7 @@ export class Tab {
       emit: effect => void this.#effects.push(this.options.changed?.(effect) ?? effect),
       refuse: reason => this.refusals.add(reason),
     };
-    const { Group: GroupOf = RaftGroup } = this.options;
-    this.group = new GroupOf(host, {
+    this.group = new RaftGroup(host, {
       stored,
       tabIndex,
       isFounder,

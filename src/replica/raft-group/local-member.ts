@@ -135,9 +135,8 @@ export class LocalMember {
     this.#memberState = memberState;
     this.#epochId = epochIdOf(this.#host.crypto, memberState.epochRecord);
     const config = { id, random, tickMs, electionTicks, snapshotEveryEntries, epoch };
-    const idle = this.#host.coalesces === true && { readsTime: hasStoreReservations };
     this.#driver = new Driver(
-      { ...config, ...idle, priority: this.priority },
+      { ...config, readsTime: hasStoreReservations, priority: this.priority },
       memberState.log,
       this.#host.clock.monotonicMs(),
     );

@@ -229,7 +229,7 @@ export class RaftGroup {
   nextDueMs(): number {
     const tickMs = (this.#local.isStopped ? undefined : this.#local.driver?.nextTickMs) ?? Infinity;
     // The replica's own ticks come as often as Raft's, so a timer is needed only if one is late.
-    const slackMs = this.#host.coalesces === true ? this.#context.tuning.tickMs : 0;
+    const slackMs = this.#context.tuning.tickMs;
     return Math.min(tickMs + slackMs, this.#local.writes.dueMs);
   }
   /** Whether others wait for this member's votes and heartbeats. */

@@ -1,11 +1,11 @@
-/** Fairness and cost of the store, and its clients beside those of a released version. */
-import { describe, expect, test, vi } from 'vitest';
+/** Fairness and cost of the store, and records that 0.3 left unfinished. */
+import { expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { prefixRange } from '../../consensus/machine/client-transaction.ts';
-import { current, oneDecider, released, type Client } from './clients.testing.ts';
+import { oneDecider, type Client } from './clients.testing.ts';
 import { appRange } from './keys.ts';
 import { acquireLock } from './lock.ts';
-import { orchestrate, sagaIn, sagaKey, startSaga, type StepAction } from './saga.ts';
+import { orchestrate, sagaIn, sagaKey, startSaga, tccSteps, type StepAction } from './saga.ts';
 import { resumed, type SagaRecord } from './saga-state.ts';
 import { StoreSession } from './session.ts';
 import { SingleNode } from './single-node.ts';
@@ -82,85 +82,93 @@ test(
   },
 );
 
-describe.each([
-  ['decides', [released, current, current]],
-  ['follows', [current, released, current]],
-])('beside a member of an older release that %s', (_, versions) => {
-  async function mixed() {
-    const { world, clients } = await oneDecider(versions);
-    return { world, clients, old: clients[versions.indexOf(released)]!, young: clients[2] };
-  }
-
-  test(
-    '[STORE1] listing sees no phantom, a lock has one holder, and all have the same state',
-    { tags: 'rest' },
-    async () => {
-      const { world, clients } = await mixed();
-      let [seats, turns, holders] = [0, 0, 0];
-      for (const { session, transactor, version } of [...clients, ...clients, ...clients]) {
-        transactor.transact(takeSeat, {}, ({ ok }) => (seats += Number(ok)));
-        version.acquireLock(session, 'printer', 2000, outcome => {
-          expect(++holders).toBe(1);
-          world.at(200, () => {
-            [holders, turns] = [holders - 1, turns + 1];
-            if (outcome.ok) outcome.value.release();
-          });
+test(
+  '[STORE1] listing sees no phantom, a lock has one holder, and all have the same state',
+  { tags: 'rest' },
+  async () => {
+    const { world, clients } = await oneDecider();
+    let [seats, turns, holders] = [0, 0, 0];
+    for (const { session, transactor } of [...clients, ...clients, ...clients]) {
+      transactor.transact(takeSeat, {}, ({ ok }) => (seats += Number(ok)));
+      acquireLock(session, 'printer', 2000, outcome => {
+        expect(++holders).toBe(1);
+        world.at(200, () => {
+          [holders, turns] = [holders - 1, turns + 1];
+          if (outcome.ok) outcome.value.release();
         });
-      }
-      world.until(() => seats === 9 && turns === 9);
-      world.until(() => new Set(clients.map(client => machineOf(client).index)).size === 1);
-      expect(new Set(clients.map(client => machineOf(client).snapshot().join())).size).toBe(1);
-      expect(countIn(clients[0], 'app/seat/')).toBe(9);
-    },
-  );
+      });
+    }
+    world.until(() => seats === 9 && turns === 9);
+    world.until(() => new Set(clients.map(client => machineOf(client).index)).size === 1);
+    expect(new Set(clients.map(client => machineOf(client).snapshot().join())).size).toBe(1);
+    expect(countIn(clients[0], 'app/seat/')).toBe(9);
+  },
+);
 
-  test('[STORE11] derived ids count one by one, and what either version has seen stays seen', async () => {
-    const { old, young } = await mixed();
-    const fresh = (client: Client, ...numbers: number[]) =>
-      client.transact(tx => numbers.filter(n => tx.once(`outbox:c0/orders/128/${n}`)));
-    expect(fresh(old, 3, 5)).toMatchObject({ value: [3, 5] });
-    expect(fresh(young, 3, 900, 17, 5, 42, 17, 900)).toMatchObject({ value: [900, 17, 42] });
-    expect(fresh(old, 17, 900)).toMatchObject({ value: [] });
-    expect(young.transact(tx => tx.once('outbox:c0/orders/128'))).toMatchObject({ value: true });
-  });
-
-  test(
-    '[STORE12] its half-finished saga goes on with the same keys, and its stranded reservations are released',
-    { tags: 'rest' },
-    async () => {
-      const { world, old, young } = await mixed();
-      const calls = new Set<string>();
-      const drive = ({ version, transactor }: Client) => {
-        const steps = version.tccSteps(['boat', 'cabin'], (name, phase, { id, key, saga }, done) => {
-          calls.add(`${id}: ${phase} ${key.replace(saga.key, name)}`);
-          if (id === 'expired' && phase === 'confirm') done({ type: 'refused', message: 'expired' });
-          else if (id === 'expired' || name === 'boat' || version === current)
-            done({ type: 'done', result: null });
-        });
-        return version.orchestrate(transactor, { name: 'trip', steps, attempts: 2, ttlMs: 2000 });
-      };
-      const statuses = () =>
-        String(['half', 'expired'].map(id => sagaIn(machineOf(old), 'trip', id)?.status));
-      const stop = drive(old);
-      old.transact(tx => ['half', 'expired'].forEach(id => released.startSaga(tx, 'trip', id, null)));
-      world.until(() => statuses() === 'running,failed' && calls.has('half: try cabin/1'));
-      stop();
-      calls.clear();
-      drive(young);
-      const key = sagaKey('trip', 'expired');
-      young.transact(tx => tx.putSystem(key, resumed(tx.getSystem(key) as SagaRecord)));
-      world.until(() => statuses() === 'completed,compensated');
-      expect([...calls].sort()).toEqual([
-        'expired: cancel boat/0',
-        'expired: cancel cabin/1',
-        'expired: confirm boat/0',
-        'half: confirm boat/0',
-        'half: confirm cabin/1',
-        'half: try cabin/1',
-      ]);
-    },
+test('[STORE11] derived ids count one by one, and those below the mark that 0.3 stored stay seen', async () => {
+  const [ana] = (await oneDecider()).clients;
+  ana.transact(tx => tx.putSystem('store/once/outbox:c0/orders/128/', 5));
+  const fresh = ana.transact(tx =>
+    [3, 900, 17, 5, 42, 17, 900].filter(n => tx.once(`outbox:c0/orders/128/${n}`)),
   );
+  expect(fresh).toMatchObject({ value: [900, 17, 42] });
+  expect(ana.transact(tx => tx.once('outbox:c0/orders/128'))).toMatchObject({ value: true });
 });
+
+/** As 0.3 stored them. */
+const oldSagas = {
+  half: {
+    error: null,
+    failedWhile: null,
+    failures: 0,
+    input: null,
+    key: 'c825d3cac29eeecf8c29d526',
+    results: { boat: null },
+    status: 'running',
+    step: 1,
+  },
+  expired: {
+    error: 'confirm boat: expired',
+    failedWhile: 'completing',
+    failures: 1,
+    input: null,
+    key: 'a5a13ef6bdce59e9a6828c64',
+    results: { boat: null, cabin: null },
+    status: 'failed',
+    step: 2,
+  },
+};
+
+test(
+  '[STORE12] a half-finished saga of 0.3 goes on with the same keys, and its stranded reservations are released',
+  { tags: 'rest' },
+  async () => {
+    const { world, clients } = await oneDecider();
+    const [ana] = clients;
+    ana.transact(tx =>
+      Object.entries(oldSagas).forEach(([id, saga]) => tx.putSystem(sagaKey('trip', id), saga)),
+    );
+    const calls = new Set<string>();
+    const steps = tccSteps(['boat', 'cabin'], (name, phase, { id, key, saga }, done) => {
+      calls.add(`${id}: ${phase} ${key.replace(saga.key, name)}`);
+      const isRefused = id === 'expired' && phase === 'confirm';
+      done(isRefused ? { type: 'refused', message: 'expired' } : { type: 'done', result: null });
+    });
+    orchestrate(ana.transactor, { name: 'trip', steps, attempts: 2, ttlMs: 2000 });
+    const key = sagaKey('trip', 'expired');
+    ana.transact(tx => tx.putSystem(key, resumed(tx.getSystem(key) as SagaRecord)));
+    const statuses = () => String(['half', 'expired'].map(id => sagaIn(machineOf(ana), 'trip', id)?.status));
+    world.until(() => statuses() === 'completed,compensated');
+    expect([...calls].sort()).toEqual([
+      'expired: cancel boat/0',
+      'expired: cancel cabin/1',
+      'expired: confirm boat/0',
+      'half: confirm boat/0',
+      'half: confirm cabin/1',
+      'half: try cabin/1',
+    ]);
+  },
+);
 
 function aloneWith(run: StepAction) {
   const node = new SingleNode();

@@ -7,27 +7,22 @@ import { transactionOpsMax } from '../../base/limits.ts';
 import type { Value } from '../../crdt/value.ts';
 import { damageOf, fieldOf, type DamagedRecord } from './records.ts';
 
-/**
- * The epoch id has two names: 1.4 reads and writes only `epochId`, and earlier versions only `charterId`.
- * Any of them may relay a message, so both are written. Pinned: stored by field name.
- */
-export interface StoredMessage extends Readonly<Record<string, Value>> {
-  readonly charterId: string;
+/** Pinned: stored by field name. */
+export type StoredMessage = {
   readonly epochId: string;
+  /** The name of `epochId` up to version 1.3. Only `readMessage` reads it. */
+  readonly charterId?: string;
   /** Its position among the messages of its transaction. */
   readonly index: number;
   readonly body: Value;
-}
+};
 
 export function readMessage(key: string, stored: Value): StoredMessage | DamagedRecord {
-  const epochName =
-    fieldOf(stored, 'charterId') === undefined && fieldOf(stored, 'epochId') !== undefined
-      ? 'epochId'
-      : 'charterId';
+  const epochName = fieldOf(stored, 'charterId') === undefined ? 'epochId' : 'charterId';
   const damage = damageOf(key, stored, { [epochName]: 'string', index: 'number', body: 'value' });
   if (damage !== undefined) return damage;
   const message = stored as StoredMessage;
-  return { ...message, charterId: message[epochName], epochId: message[epochName] };
+  return { epochId: message[epochName] as string, index: message.index, body: message.body };
 }
 
 export function messageId(

@@ -53,12 +53,12 @@ function relayed(records: readonly Value[]) {
   return { messages, damaged: store.damaged };
 }
 
-test('[STORE15] a new message names its epoch as every release reads it', () => {
+test('[STORE15] a new message names its epoch once', () => {
   const { node, run } = open();
   run(tx => tx.publish('t', 'hello'));
   const stored = [...storedIn(node.machine, prefixRange(systemPrefix('outbox', 't')))];
   expect(stored.map(([, bytes]) => decodeStored(bytes))).toEqual([
-    { charterId: 'e1', epochId: 'e1', index: 0, body: 'hello' },
+    { epochId: 'e1', index: 0, body: 'hello' },
   ]);
 });
 
@@ -70,10 +70,10 @@ test('[STORE15] a message has one id under either name of its epoch', () => {
   expect(new Set(ids).size).toBe(1);
 });
 
-test.each(['charterId', 'index', 'body'])(
+test.each(['epochId', 'index', 'body'])(
   '[STORE15] a message without %s is reported once, and later ones go on',
   field => {
-    const whole = { charterId: 'e0', index: 0, body: 'first' };
+    const whole = { epochId: 'e0', index: 0, body: 'first' };
     const { messages, damaged } = relayed([without(whole, field), { ...whole, index: 1, body: 'second' }]);
     expect(messages.map(({ body }) => body)).toEqual(['second']);
     expect(damaged.map(({ message }) => message)).toEqual([expect.stringContaining(`its field "${field}"`)]);

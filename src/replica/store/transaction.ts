@@ -92,7 +92,7 @@ export class StoreTransaction {
   publish<T = Value>(topic: string, body: Storable<T>): void {
     const key = systemPrefix('outbox', checkedId(topic, 'a topic')) + this.uniqueId();
     const { epochId } = this.#requiredOrigin;
-    const message: StoredMessage = { charterId: epochId, epochId, index: this.#published, body };
+    const message: StoredMessage = { epochId, index: this.#published, body };
     this.putSystem(key, message);
     this.#published++;
   }

@@ -15,7 +15,7 @@ export class FileParts {
   readonly keys: MailboxKeys;
   /** As the host last listed them, with our changes since. */
   listed = new Map<string, Part>();
-  /** The default is for older hosts, which name no limit. */
+  /** The usual limit, until the host has answered. */
   fileBytesMax = 25 * 1024 * 1024;
   readonly #ports: MailboxPorts;
   /** Our uploads, in order. A listing that was under way may lack the latest. */

@@ -1,7 +1,6 @@
 /**
- * A client of one host, which uses the latest protocol version that the host has announced. It remembers each
- * mailbox's list of parts (uploads), so that a fetch costs what has changed (MAIL24). Callers always get the
- * whole list.
+ * A client of one host. It remembers each mailbox's list of parts (uploads), so that a fetch costs what has
+ * changed (MAIL24). Callers always get the whole list.
  */
 import { toHex } from '../../base/bytes.ts';
 import type { Crypto } from '../../base/ports.ts';
@@ -20,8 +19,6 @@ interface List {
 }
 
 export class HostClient {
-  /** The protocol version of the host's last answer. */
-  version = 1;
   readonly #crypto: Crypto;
   /** By token. */
   readonly #lists = new Map<string, List>();
@@ -31,18 +28,10 @@ export class HostClient {
   }
 
   *request(request: Request, send: Send): Steps<Reply> {
-    if (this.version > 1) {
-      const reply =
-        request.type === 'fetch' ? yield* this.#fetchDelta(request, send) : yield* this.#send(request, send);
-      // An older host may have replaced the one that we knew.
-      if (reply !== undefined && (reply.type !== 'refused' || reply.reason !== 'malformed')) return reply;
-    }
-    const reply = yield* this.#send(
-      request.type === 'put' ? { ...request, label: undefined } : request,
-      send,
-    );
-    if (reply.type === 'parts' && this.version > 1)
-      this.#remember(request, reply.parts, digestOf(this.#crypto, reply.parts));
+    const changed = request.type === 'fetch' ? yield* this.#fetchDelta(request, send) : undefined;
+    if (changed !== undefined) return changed;
+    const reply = yield* wait(send(request));
+    if (reply.type === 'parts') this.#remember(request, reply.parts, digestOf(this.#crypto, reply.parts));
     return reply;
   }
 
@@ -57,7 +46,7 @@ export class HostClient {
         anchors: anchorsOf(list.parts),
         wanted: list.parts.filter(isWanted).map(({ id }) => id),
       };
-      const reply = yield* this.#send({ ...fetch, delta }, send);
+      const reply = yield* wait(send({ ...fetch, delta }));
       if (reply.type !== 'parts') return reply;
       const parts = applyDelta<(typeof reply.parts)[number]>(list.parts, reply.parts);
       const digest = reply.parts.length === 0 ? list.digest : digestOf(this.#crypto, parts);
@@ -66,12 +55,6 @@ export class HostClient {
       if (parts.some(({ bytes }) => bytes !== undefined) || !parts.some(isWanted)) return { ...reply, parts };
     }
     return undefined;
-  }
-
-  *#send(request: Request, send: Send): Steps<Reply> {
-    const reply = yield* wait(send(request));
-    if (reply.type !== 'refused') this.version = reply.hostVersion ?? 1;
-    return reply;
   }
 
   #remember({ token }: Request, parts: readonly Part[], digest: string): void {

@@ -13,9 +13,12 @@ import {
   mailboxPartsMax,
 } from '../../base/limits.ts';
 import type { Crypto } from '../../base/ports.ts';
+import { protocolVersion } from '../../base/protocol-version.ts';
 
-/** The latest version that this code supports. A message has version 1 unless it needs more. */
-export const protocolVersion = 2;
+/** Where requests go, below the server's address. The host refuses another protocol version. */
+export const mailboxPath = `mailbox?protocol=${String(protocolVersion)}`;
+/** A body begins with its version: 2 if it has a delta, a label or a digest, and otherwise 1. */
+const bodyVersionMax = 2;
 export const digestBytes = 16;
 /** Room for the runs of some seventy logs. */
 export const labelBytesMax = 4096;
@@ -30,12 +33,12 @@ export const answerBytesMax = mailboxPageBytesMax + listedMax * 64;
 
 /** The HTTP header with the host's limit for one attached file, in bytes. */
 export const fileLimitHeader = 'peerloom-file-limit';
-/** The host's limit for one mailbox, in bytes. Older hosts do not send it. */
+/** The host's limit for one mailbox, in bytes. */
 export const limitHeader = 'peerloom-mailbox-limit';
 /** For how many days after the last visit the host keeps a mailbox. */
 export const keptDaysHeader = 'peerloom-mailbox-days';
-/** The host's `protocolVersion`. Hosts of version 1 do not send it. */
-export const versionHeader = 'peerloom-mailbox-version';
+/** The host's `protocolVersion`, with which it refuses another. */
+export const versionHeader = 'peerloom-protocol';
 
 /** A part as the host lists it. */
 export interface Part {
@@ -133,7 +136,7 @@ const readFlag = (reader: Reader): boolean => reader.varUint(1) === 1;
 
 function readVersion(reader: Reader): number {
   const version = reader.byte();
-  return version >= 1 && version <= protocolVersion ? version : reader.fail('another version');
+  return version >= 1 && version <= bodyVersionMax ? version : reader.fail('another version');
 }
 
 export function encodeRequest(request: Request): Uint8Array<ArrayBuffer> {

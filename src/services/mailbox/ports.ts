@@ -22,16 +22,24 @@ export function* wait<T>(value: Later<T>): Steps<T> {
   return (yield value) as T;
 }
 
-/** `not-offered`: the server hosts no mailboxes. `locked`: a key rotation has replaced this mailbox's key. */
-export type MailboxFailure = Refusal | 'unreachable' | 'not-offered' | 'locked';
+/**
+ * `not-offered`: the server hosts no mailboxes. `locked`: a key rotation has replaced this mailbox's key.
+ * `must-update`, `server-outdated`: the server's protocol version is higher, or lower.
+ */
+export type MailboxFailure =
+  | Refusal
+  | 'unreachable'
+  | 'not-offered'
+  | 'locked'
+  | 'must-update'
+  | 'server-outdated';
 
-/** An answer comes with the host's headers: `limitHeader`, `fileLimitHeader`, `keptDaysHeader` and `versionHeader`. */
+/** An answer comes with the host's headers: `limitHeader`, `fileLimitHeader` and `keptDaysHeader`. */
 export type Reply =
   | (Answer & {
       readonly bytesMax?: number;
       readonly fileBytesMax?: number;
       readonly keptDays?: number;
-      readonly hostVersion?: number;
     })
   | { readonly type: 'refused'; readonly reason: MailboxFailure };
 

@@ -56,18 +56,6 @@ test(
   },
 );
 
-test('[LOCK1] an access list left out a device that was to stay, since its log came while the signer waited', async () => {
-  const faults = [
-    [0, 3000, { type: 'close', node: bo }],
-    // Before a first access list, its signer waits for every peer's disk.
-    [2500, 4000, { type: 'full', device: cy }],
-  ] as const;
-  expect(await played({ deeds: [[3000, lock(ana, true)]], faults })).toMatchObject({
-    stayers: 3,
-    relinked: 0,
-  });
-});
-
 test(
   '[LOCK5] a first access list by an old copy of the founder’s profile let a removed member in again',
   { tags: 'rest' },

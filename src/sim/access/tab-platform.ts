@@ -31,7 +31,7 @@ export async function openTabPlatform(world: AccessWorld, tab: TabProcess): Prom
       verify: ({ deviceKey, message, signature }, answer) =>
         tab.after(0.1 + node.random.fraction(), () => answer(isSignedBy(deviceKey, message, signature))),
       disk: diskOf(world, tab, platform.disk),
-      commits: { coalesces: node.index % 3 !== 2, pipelines: world.plan.pipelines === true },
+      pipelines: world.plan.pipelines === true,
       load: { ...load, access: () => Promise.resolve(locks) },
       host: { ...host, isOnline: () => node.online, watch: notify => (tab.onHostEvent = notify) },
       network: {

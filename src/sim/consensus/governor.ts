@@ -17,8 +17,6 @@ export type Observation = Omit<Candidate, 'member' | 'device' | 'lag'>;
 
 export class Governor {
   rule: VoterRule;
-  /** The policy of a device that runs another version. */
-  readonly versions = new Map<RaftDevice, typeof VoterPolicy>();
   readonly #world: RaftWorld;
   readonly #seen: (device: RaftDevice) => Observation;
   readonly #bounds: PolicyBounds;
@@ -41,11 +39,10 @@ export class Governor {
     if (driver === undefined) return;
     const { configuration, lastIndex, progress, applied, term } = driver.status();
     let led = this.#policies.get(leader);
-    const Policy = this.versions.get(leader) ?? VoterPolicy;
     if (led?.term !== term)
       led = {
         term,
-        policy: new Policy(leader.member, this.#bounds),
+        policy: new VoterPolicy(leader.member, this.#bounds),
         formerVoters: new FormerVoters(driver.stored()),
       };
     this.#policies.set(leader, led);
@@ -69,9 +66,7 @@ export class Governor {
     const isPending = driver
       .logEntries(applied + 1, lastIndex + 1)
       .some(({ type }) => type === 'configuration');
-    // Version 1.4 reads a chosen majority as its default.
-    const rule = this.versions.has(leader) ? undefined : this.rule;
-    const change = policy.decide(this.#world.nowMs, configuration, candidates, isPending, rule);
+    const change = policy.decide(this.#world.nowMs, configuration, candidates, isPending, this.rule);
     if (change === undefined) return;
     this.#world.say(
       leader,

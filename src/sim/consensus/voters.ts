@@ -5,7 +5,7 @@
  */
 import { SeededRandom } from '../../base/random.ts';
 import { isJoint } from '../../consensus/raft/configuration.ts';
-import type { VoterPolicy, VoterRule } from '../../consensus/voters/policy.ts';
+import type { VoterRule } from '../../consensus/voters/policy.ts';
 import { raftGroupTuningDefault } from '../../replica/raft-group/config.ts';
 import { must } from '../checker.ts';
 import { calmPlan, runCalm, type CalmRun } from './calm.ts';
@@ -48,20 +48,17 @@ class Rounds implements CalmRun {
   readonly #rule: VoterRule;
   readonly #failures = new Map<RaftDevice, Failure>();
 
-  constructor(seed: string, minutes: number, trace?: (line: string) => void, released?: typeof VoterPolicy) {
+  constructor(seed: string, minutes: number, trace?: (line: string) => void) {
     this.#random = new SeededRandom(`voters ${seed}`);
     this.#rule = rules[this.#random.below(rules.length)];
     const devices = this.#count + this.#random.below(3);
     this.world = new RaftWorld(calmPlan(seed, devices, minutes, raftGroupTuningDefault), trace);
     this.#governor = new Governor(this.world, device => this.#seen(device));
     this.#governor.rule = this.#rule;
-    for (const device of this.world.devices)
-      if (released !== undefined && this.#random.below(2) === 0)
-        this.#governor.versions.set(device, released);
     this.#govern();
   }
   play(): void {
-    this.#pass(this.#rule === undefined || this.#isMixed ? bounds.stableMs + togetherMs : togetherMs);
+    this.#pass(this.#rule === undefined ? bounds.stableMs + togetherMs : togetherMs);
     while (this.world.nowMs < this.world.plan.safetyMs) this.#round();
   }
   end(): void {
@@ -70,10 +67,6 @@ class Rounds implements CalmRun {
 
   get #count(): number {
     return this.#rule?.type === 'majority' ? this.#rule.voters : 3;
-  }
-  /** An older leader keeps none of the new promises. Safety and progress must hold all the same. */
-  get #isMixed(): boolean {
-    return this.#governor.versions.size > 0;
   }
   get #voters(): readonly RaftDevice[] {
     const incoming = this.world.leader?.driver?.configuration.incoming ?? [];
@@ -118,23 +111,21 @@ class Rounds implements CalmRun {
     } else this.#failMinority(voters);
     this.#heal();
     this.#mustAnswer(this.world.devices.slice(0, 1), 'it goes on when all meet', 2 * electedWithinMs);
-    this.#pass(this.#isMixed ? bounds.stableMs + 3 * togetherMs : togetherMs);
+    this.#pass(togetherMs);
   }
   #failMinority(voters: readonly RaftDevice[]): void {
     const failed = this.#pick(voters, Math.floor(voters.length / 2));
     const failedMs = this.world.nowMs;
     this.#fail(failed);
-    // An older leader shrinks five voters to three, and may pick two that have just failed.
-    if (!this.#isMixed || voters.length === 3)
-      this.#mustAnswer(
-        voters.filter(voter => !failed.includes(voter)),
-        'any minority can fail',
-        electedWithinMs,
-      );
+    this.#mustAnswer(
+      voters.filter(voter => !failed.includes(voter)),
+      'any minority can fail',
+      electedWithinMs,
+    );
     this.#pass(this.#random.below(2) === 0 ? this.#random.below(15_000) : this.#random.below(80_000));
     const rule = this.#rule;
     const areSilent = failed.every(device => this.#failures.get(device)?.type !== 'leave');
-    if (rule?.type !== 'majority' || !rule.waitsForSilent || !areSilent || this.#isMixed) return;
+    if (rule?.type !== 'majority' || !rule.waitsForSilent || !areSilent) return;
     const silentMs = this.world.nowMs - failedMs;
     const kept = failed.filter(device => this.#voters.includes(device)).length;
     if (silentMs < bounds.silentMs) {
@@ -175,7 +166,7 @@ class Rounds implements CalmRun {
   #mustBeProtected(): readonly RaftDevice[] {
     const configuration = this.world.leader?.driver?.configuration;
     const voters = this.#voters;
-    const isFormed = this.#isMixed ? voters.length >= 3 : voters.length === this.#count;
+    const isFormed = voters.length === this.#count;
     must(
       isFormed && configuration !== undefined && !isJoint(configuration),
       'all vote after five seconds together',
@@ -192,12 +183,6 @@ class Rounds implements CalmRun {
   }
 }
 
-/** `released`: an older version's policy, which about half of the devices then run. */
-export function runVoters(
-  seed: string,
-  minutes: number,
-  trace?: (line: string) => void,
-  released?: typeof VoterPolicy,
-): GroupOutcome {
-  return runCalm(seed, minutes, () => new Rounds(seed, minutes, trace, released));
+export function runVoters(seed: string, minutes: number, trace?: (line: string) => void): GroupOutcome {
+  return runCalm(seed, minutes, () => new Rounds(seed, minutes, trace));
 }

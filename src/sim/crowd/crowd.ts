@@ -148,7 +148,6 @@ export class Crowd {
       slot: 0,
       logIncarnation: 0,
       session: node.sessionName,
-      versions: [1],
       profile: profileOf(node),
       crypto,
       clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },

@@ -58,7 +58,6 @@ export async function checkDisk({ name, device, runtime: { replica } }: Tab, led
 export function checkMailboxes(world: VirtualWorld): void {
   checkItems(
     itemsInMailboxes(world).filter(item => isPack(item) || decodeBatch(nobleCrypto, item).ok),
-    true,
     'a mailbox',
   );
 }
@@ -79,7 +78,7 @@ export async function checkBackup(
   if (copy === undefined) return;
   const { backup, missing } = copy;
   must(missing === 0 || mayBeDamaged, 'a sound disk gives a whole backup', () => name);
-  checkItems(backup.batches, true, `the backup of ${name}`);
+  checkItems(backup.batches, `the backup of ${name}`);
   // The clock names a branch of a fork even while the disk has only that one.
   const isForking = source.forkedDevices.size > 0 && !source.status().whole;
   if (missing > 0 || isForking || link === '' || source !== runtime.replica) return;

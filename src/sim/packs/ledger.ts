@@ -84,12 +84,12 @@ export class Ledger {
   }
 
   /** An honest tab sends a message. */
-  sending({ name }: Tab, bytes: Uint8Array, isToOldPeer: boolean): void {
+  sending({ name }: Tab, bytes: Uint8Array): void {
     this.#violation ??= violationOf(() => {
       for (const one of unbundled(bytes)) {
         const message = decodeSyncMessage(one);
         if (message.ok && message.value.type === 'batches')
-          checkItems(message.value.batches, !isToOldPeer, `a message of ${name}`);
+          checkItems(message.value.batches, `a message of ${name}`);
       }
     });
   }
@@ -113,10 +113,9 @@ export class Ledger {
 }
 
 /** The items of a message, a backup or a mailbox's part. */
-export function checkItems(items: readonly Uint8Array[], allowsPacks: boolean, where: string): void {
+export function checkItems(items: readonly Uint8Array[], where: string): void {
   for (const item of items)
-    if (isPack(item)) must(allowsPacks, 'versions without packs get none', () => `in ${where}`);
-    else
+    if (!isPack(item))
       must(
         item.subarray(-signatureBytes).some(byte => byte !== 0),
         'a single batch has its signature',

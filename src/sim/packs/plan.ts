@@ -35,7 +35,6 @@ export interface PacksPlan {
   readonly diskStallMs: number;
   readonly hasMailbox: boolean;
   /** One device announces no packs, like versions before 1.0. Compacting would shut it out. */
-  readonly hasOldPeer: boolean;
   readonly steps: readonly Step[];
 }
 
@@ -51,7 +50,6 @@ export function planPacks(seed: string): PacksPlan {
     longLogBatches: pick(random, [4, 8, 16]),
     diskStallMs: pick(random, [10, 100, 400]),
     hasMailbox: random.below(3) === 0,
-    hasOldPeer: random.below(2) === 0 && !kinds.includes('compact'),
     steps: Array.from({ length: stepCount }, () => ({
       kind: pick(random, kinds),
       who: random.below(840),

@@ -5,15 +5,13 @@ import type { TextSession } from '../../space/document-sessions.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import type { LinkId } from '../../net/transport.ts';
 import type { VirtualDevice } from '../year/device.ts';
 
 export interface TabOptions {
   readonly tabIndex: number;
   readonly hasMailbox: boolean;
-  readonly isOld: boolean;
   /** Sees each message, and returns what leaves in its place. */
-  readonly sending: (tab: Tab, linkId: LinkId, bytes: Uint8Array) => Uint8Array;
+  readonly sending: (tab: Tab, bytes: Uint8Array) => Uint8Array;
 }
 
 export class Tab {
@@ -38,17 +36,16 @@ export class Tab {
 
   async open(): Promise<void> {
     if (this.isOpen) return;
-    const { tabIndex, hasMailbox, isOld, sending } = this.options;
+    const { tabIndex, hasMailbox, sending } = this.options;
     const { platform, initial } = await this.device.openPlatform(tabIndex);
     const { mesh } = platform.network;
     const send = mesh.send.bind(mesh);
-    mesh.send = (linkId, lane, bytes) => send(linkId, lane, sending(this, linkId, bytes));
-    const disk = isOld ? { ...platform.disk, longLogBatches: Infinity } : platform.disk;
+    mesh.send = (linkId, lane, bytes) => send(linkId, lane, sending(this, bytes));
     const runtime = await SpaceRuntime.open(
-      { platform: { ...platform, disk }, initial },
+      { platform, initial },
       {
         profile: { name: this.name, colour: 1 },
-        replica: { documents: documentEngine, packs: !isOld },
+        replica: { documents: documentEngine },
         reopensInPlace: () => true,
       },
     );

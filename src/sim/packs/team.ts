@@ -2,7 +2,6 @@
  * Runs the steps of a plan on real runtimes. Every keystroke types a letter of its own, and nobody deletes.
  */
 import { assertNever } from '../../base/assert.ts';
-import type { LinkId } from '../../net/transport.ts';
 import { within } from '../../space/until.ts';
 import { recordKinds } from '../../sync/batch.ts';
 import { encodeSyncMessage } from '../../sync/messages.ts';
@@ -17,10 +16,7 @@ import type { PacksPlan, Step } from './plan.ts';
 import { intactOn, rot } from './rot.ts';
 import { Tab } from './tab.ts';
 
-/**
- * Ana founds the space. Eli is the forger, and the one whom a key rotation removes. Cy may run an old
- * version.
- */
+/** Ana founds the space. Eli is the forger, and the one whom a key rotation removes. */
 const people = ['Ana', 'Bo', 'Eli', 'Cy', 'Dev'];
 const tabsMax = 7;
 const firstLetter = 0x4e00;
@@ -151,10 +147,9 @@ export class Team {
     return tab.open();
   }
   #join(link: string | undefined): Promise<void> {
-    const { hasMailbox, hasOldPeer } = this.#plan;
+    const { hasMailbox } = this.#plan;
     const device = new VirtualDevice(this.#world, people[this.#joined++] ?? '', link);
-    const isOld = hasOldPeer && device.name === 'Cy';
-    return this.#add(new Tab(device, { tabIndex: 0, hasMailbox, isOld, sending: this.#sending }));
+    return this.#add(new Tab(device, { tabIndex: 0, hasMailbox, sending: this.#sending }));
   }
   async #invite(announce: (sentence: string) => void): Promise<void> {
     const founder = this.#founder;
@@ -167,12 +162,9 @@ export class Team {
     await this.#join(link);
   }
 
-  readonly #sending = (tab: Tab, linkId: LinkId, bytes: Uint8Array): Uint8Array => {
+  readonly #sending = (tab: Tab, bytes: Uint8Array): Uint8Array => {
     if (this.#isForging && tab === this.#eli) return withForgedSignature(bytes);
-    const isToOldPeer = this.tabs.some(
-      ({ isOpen, options, runtime }) => isOpen && options.isOld && runtime.replica.session === linkId,
-    );
-    this.#ledger.sending(tab, bytes, isToOldPeer);
+    this.#ledger.sending(tab, bytes);
     return bytes;
   };
 
@@ -189,10 +181,9 @@ export class Team {
   }
 
   async #rot(device: VirtualDevice, announce: (sentence: string) => void): Promise<void> {
-    // A copy of the profile may have the same name, and then the two cannot connect. Inner signatures are not
-    // fetched from a version without packs.
+    // A copy of the profile may have the same name, and then the two cannot connect.
     const others = this.tabs
-      .filter(tab => tab.device.device !== device.device && !this.#isElis(tab) && !tab.options.isOld)
+      .filter(tab => tab.device.device !== device.device && !this.#isElis(tab))
       .map(tab => tab.device);
     const record = await rot(device, others, this.#ledger, this.#world.random);
     if (record === undefined) return;
@@ -260,8 +251,7 @@ export class Team {
     await within(this.#world.system, 60_000, driver, () => !locks.state.isMoving);
   }
 
-  /** Eli may have left with the only inner signatures of a pack, or have packed batches that only an old version has
-   * singly. Then only compacting helps (PACK5). */
+  /** Eli may have left with the only inner signatures of a pack. Then only compacting helps (PACK5). */
   async #areSignaturesGone(members: readonly Tab[]): Promise<boolean> {
     const copies = await Promise.all(members.map(({ device }) => intactOn(device, this.#ledger)));
     const packed = members
@@ -283,27 +273,24 @@ export class Team {
     for (const tab of this.tabs) await tab.close();
     const isRestricted = this.#founder.device.disk.keyring?.key !== undefined;
     const members = this.tabs.filter(tab => !isRestricted || !this.#isElis(tab));
-    const mustCompact =
-      (isRestricted || 'forge' in this.counts) &&
-      (await this.#areSignaturesGone(members.filter(({ options }) => !options.isOld)));
-    const staying = members.filter(({ options }) => !mustCompact || !options.isOld);
+    const mustCompact = (isRestricted || 'forge' in this.counts) && (await this.#areSignaturesGone(members));
     if (mustCompact) await this.#compact(this.#founder);
     await this.#founder.close();
     // Two copies of a profile push each other off their links, so they take turns until each has its own name.
-    const twins = staying.filter(({ device }) =>
-      staying.some(other => other.device !== device && other.device.device === device.device),
+    const twins = members.filter(({ device }) =>
+      members.some(other => other.device !== device && other.device.device === device.device),
     );
-    for (const tab of staying) if (!twins.includes(tab)) await tab.open();
+    for (const tab of members) if (!twins.includes(tab)) await tab.open();
     for (const tab of [...twins, ...twins]) {
       await this.#type(tab, 1);
       await world.sleep(15_000);
       await tab.close();
     }
     for (const tab of twins) await tab.open();
-    await eventually(world, 180_000, () => checkConverged(staying));
+    await eventually(world, 180_000, () => checkConverged(members));
     // The scrub reads `longLogBatches` every eight seconds.
     await eventually(world, 1_200_000, async () => {
-      for (const tab of staying) await checkDisk(tab, this.#ledger);
+      for (const tab of members) await checkDisk(tab, this.#ledger);
     });
     this.#check();
   }

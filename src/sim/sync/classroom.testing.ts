@@ -6,7 +6,7 @@ import { assert } from '../../base/assert.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { Scene, type SceneOptions } from './scene.testing.ts';
 
-export interface ClassroomOptions extends Pick<SceneOptions, 'seed' | 'peerNetworkOf' | 'isUnwatched'> {
+export interface ClassroomOptions extends Pick<SceneOptions, 'seed' | 'isUnwatched'> {
   readonly present: number;
   readonly typing: number;
 }
@@ -37,7 +37,6 @@ export class Classroom {
       isUnwatched: true,
       ...options,
       replicas: present,
-      coalesces: true,
       pipelines: true,
     });
     this.#random = new SeededRandom(`classroom ${String(options.seed)}`);

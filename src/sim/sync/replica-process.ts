@@ -92,7 +92,6 @@ export class ReplicaProcess implements Process {
       random: node.random.split(`membership ${String(node.session)}`),
       session: name,
       traced: true,
-      coalesces: world.coalesces ?? node.index % 3 !== 2,
       pipelines: world.pipelines,
       detectorFrom: world.detectorFrom,
       uncleanStop: !node.wasClosedCleanly,
@@ -118,7 +117,7 @@ export class ReplicaProcess implements Process {
   /** Call it after the world has registered the process. */
   start(): void {
     const { index } = this.node;
-    this.#driver.run(this.replica.attachNetwork(this.#world.peerNetworkOf?.(index) ?? PeerNetwork));
+    this.#driver.run(this.replica.attachNetwork(PeerNetwork));
     this.act(() => this.replica.open({ name: `Node ${String(index)}`, colour: 1 + (index % 12) }));
     this.session.setOnline(this.node.online);
     this.#beat(this.#random.fraction() * tickEveryMs);

@@ -64,7 +64,7 @@ export class Peer {
   }
 }
 
-export interface SceneOptions extends Pick<WorldOptions, 'coalesces' | 'pipelines' | 'peerNetworkOf'> {
+export interface SceneOptions extends Pick<WorldOptions, 'pipelines'> {
   readonly seed?: number | string;
   /** Replicas, each on a device of its own. */
   readonly replicas?: number;

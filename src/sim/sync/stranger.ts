@@ -11,13 +11,7 @@ import type { SeededRandom } from '../../base/random.ts';
 import type { VectorClock } from '../../clocks/vector-clock.ts';
 import { decodeGossip, encodeGossip, isGossip } from '../../membership/codec.ts';
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
-import {
-  decodeSyncMessage,
-  encodeSyncMessage,
-  protocolVersion,
-  rootBytes,
-  type SyncMessage,
-} from '../../sync/messages.ts';
+import { decodeSyncMessage, encodeSyncMessage, rootBytes, type SyncMessage } from '../../sync/messages.ts';
 import { Author } from './author.ts';
 import { Session } from '../network.ts';
 import { encryptionKeyOf } from '../node.ts';
@@ -104,7 +98,6 @@ export class Stranger {
   #sendHello(linkId: LinkId, heard: boolean): void {
     this.#send(linkId, {
       type: 'hello',
-      version: protocolVersion,
       replicaId: this.#author.replicaId,
       heard,
     });

@@ -11,7 +11,6 @@ import { spaceKeysOf, type SpaceKeys } from '../../base/space-keys.ts';
 import type { MembershipConfig } from '../../membership/effects.ts';
 import { unbundled } from '../../sync/bundle.ts';
 import type { LinkId } from '../../net/transport.ts';
-import type { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { Ending, SyncChecker } from '../checker.ts';
 import { epochMs } from '../device-clock.ts';
@@ -76,10 +75,6 @@ export interface WorldOptions {
   readonly trace?: ((line: string) => void) | undefined;
   /** Called when the safety phase is over. */
   readonly healing?: () => void;
-  /** By default two replicas in three coalesce, and the third behaves as early releases do. */
-  readonly coalesces?: boolean | undefined;
-  /** Another version's sync and membership, for the nodes that run one. */
-  readonly peerNetworkOf?: ((node: number) => typeof PeerNetwork | undefined) | undefined;
   /** Overrides the plan's `pipelines`. */
   readonly pipelines?: boolean;
   /** A failure detector to use in place of phi accrual. */
@@ -116,8 +111,6 @@ export class World implements Schedule {
   readonly watch: Watch;
   readonly trace: ((line: string) => void) | undefined;
   readonly detectorFrom: WorldOptions['detectorFrom'];
-  readonly coalesces: boolean | undefined;
-  readonly peerNetworkOf: WorldOptions['peerNetworkOf'];
   readonly pipelines: boolean;
   readonly #crashAt: WorldOptions['crashAtEvent'];
   readonly #heap = new EventHeap();
@@ -128,8 +121,6 @@ export class World implements Schedule {
     this.forked = plan.strangers.includes('equivocator');
     this.trace = options.trace;
     this.detectorFrom = options.detectorFrom;
-    this.coalesces = options.coalesces;
-    this.peerNetworkOf = options.peerNetworkOf;
     this.pipelines = options.pipelines ?? plan.pipelines ?? false;
     this.#crashAt = options.crashAtEvent;
     this.random = new SeededRandom(plan.seed);

@@ -168,7 +168,7 @@ export class VirtualDevice {
       verify: ({ deviceKey, message, signature }, answer) =>
         void system.after(1, () => answer(isSignedBy(deviceKey, message, signature))),
       disk: this.disk.open(this.device, tabIndex),
-      commits: { coalesces: true, pipelines: true },
+      pipelines: true,
       network: {
         mesh,
         canConnect: true,

@@ -9,7 +9,6 @@ import {
   decodeAnswer,
   encodeAnswer,
   encodeRequest,
-  protocolVersion,
   type Answer,
   type Request,
 } from '../../services/mailbox/messages.ts';
@@ -37,8 +36,6 @@ export class VirtualHost {
   readonly mailboxes: Mailboxes;
   /** Simulated files have up to 1,000 bytes. */
   fileBytesMax = 970;
-  /** With 1 it refuses what older hosts do not understand. */
-  version = protocolVersion;
   /** In both directions, on all sockets. */
   socketBytes = 0;
   /** A proxy may not pass them on. */
@@ -63,16 +60,11 @@ export class VirtualHost {
     if (this.isDown) return { type: 'refused', reason: 'unreachable' };
     if (request.type === 'put') this.uploaders.set(request.owner, address);
     const body = encodeRequest(request);
-    if ((body[0] ?? 0) > this.version) return malformed;
     const serve = () => this.mailboxes.answer(body, address, () => true);
-    const hostVersion = this.version;
-    if (this.intercept !== undefined) {
-      const reply = await this.intercept(request, address, serve);
-      return reply.type === 'refused' ? reply : { ...reply, hostVersion };
-    }
+    if (this.intercept !== undefined) return this.intercept(request, address, serve);
     const answer = decodeAnswer(encodeAnswer(await serve()));
     return answer.ok
-      ? { ...answer.value, hostVersion, fileBytesMax: this.fileBytesMax, keptDays: this.limits.mailboxDays }
+      ? { ...answer.value, fileBytesMax: this.fileBytesMax, keptDays: this.limits.mailboxDays }
       : malformed;
   }
 

@@ -62,8 +62,6 @@ interface YearSettings {
   readonly repairs?: boolean;
   readonly hasGuests?: boolean;
   readonly hasSlowLines?: boolean;
-  /** The host's version of the mailbox protocol. */
-  readonly hostVersion?: number;
   readonly diskStallMs: number;
   /** How long an admin who erases takes to read the log. An old space takes seconds. */
   readonly loadMs: number;
@@ -78,7 +76,6 @@ export function settingsOf(seed: string): YearSettings {
     erases: choose('erases', false, true),
     hasGuests: choose('hasGuests', false, true),
     hasSlowLines: choose('hasSlowLines', false, true),
-    hostVersion: choose('hostVersion', 1, 2, 2, 2),
     diskStallMs: choose('diskStallMs', 10, 40, 150),
     loadMs: choose('loadMs', 20, 1000, 1500, 3000),
   };

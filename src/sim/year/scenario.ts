@@ -23,7 +23,6 @@ export async function runYear(plan: YearPlan): Promise<Story> {
   const world = new VirtualWorld(plan.seed);
   world.longLogBatches = plan.longLogBatches;
   world.diskStallMs = plan.diskStallMs;
-  world.host.version = plan.hostVersion ?? world.host.version;
   world.repairs = plan.repairs === true;
   const club = new Club(world, plan);
   const violation = await violationIn(world, () => club.run());

@@ -3,7 +3,7 @@
  * **follows** it, as it would anybody else's.
  */
 import { toHex } from '../../base/bytes.ts';
-import { adminNote, type DeviceId } from '../../base/ids.ts';
+import type { DeviceId } from '../../base/ids.ts';
 import { accessListDevicesMax } from '../../base/limits.ts';
 import { newAccessList, writersIn } from '../../replica/access/new-access-list.ts';
 import { rotationRandomBytes, keyHashOf } from '../../sync/access/key-rotation.ts';
@@ -13,7 +13,6 @@ import { writeCuts, writeLineage } from './rotation-context.ts';
 import { deviceOf } from './access-state.ts';
 import type { LockRefusal, LockState, NewLock } from './api.ts';
 import { readLogEnds } from './log-ends.ts';
-import { notifyOlderTabs } from './older-tabs.ts';
 import { keysOf, type SpaceCredentials } from './opening.ts';
 import { type RemovalContext, termsFor } from './removal.ts';
 import { ignoreExpected } from '../runtime/failures.ts';
@@ -39,7 +38,7 @@ export async function signAccessList(
   access: RemovalContext & { readonly state: LockState; isListedLater(deviceId: DeviceId): boolean },
   request: Request,
 ): Promise<LockRefusal | 'unconfirmed' | undefined> {
-  const { admins, codes, state, statements } = access;
+  const { admins, codes, statements } = access;
   const { stay, leave, name, keepsLink = false, held, hasMoved, merged, erases } = request;
   const { ciphers, driver, platform, spaceId } = admins.context;
   const [{ replica }, signer] = [driver, toHex(platform.device.deviceKey)];
@@ -54,9 +53,6 @@ export async function signAccessList(
   if (hasMoved()) return 'moving';
   if (ends === undefined || isRefused()) return 'not-kept';
   if (listWriters().length >= accessListDevicesMax) return 'too-many';
-  if (erases || (admins.isOwn && !state.isFounder))
-    await notifyOlderTabs(platform, driver, spaceId, adminNote);
-  else if (replica.gate === undefined) await notifyOlderTabs(platform, driver, spaceId);
   const chance = platform.randomBytes(rotationRandomBytes);
   const terms = termsFor(access, request);
   const signedTerms =

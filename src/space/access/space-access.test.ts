@@ -7,8 +7,6 @@ import { releasedPath } from '../../../e2e/released/unpack.ts';
 import { AlwaysOn } from '../../../headless/always-on.ts';
 import { exportTo, importFrom } from '../../../headless/backup.ts';
 import { createSignalingServer, type SignalingServer } from '../../../signaling-server/server.ts';
-import { catalogueIdOf, accessListNote } from '../../base/ids.ts';
-import { nobleCrypto } from '../../base/crypto.ts';
 import { invitationOf } from '../link.ts';
 import { openSpace, ReadOnly, type Space } from '../node.ts';
 
@@ -162,8 +160,6 @@ test(
         offline: true,
       });
     const [old, fresh] = [await offline('Ana', link), await offline('Fresh', newLink)];
-    const catalogue = old.replica.document(catalogueIdOf(nobleCrypto, old.runtime.keys.spaceId));
-    expect(catalogue.map('documents').map(accessListNote).get('title')).toContain('Reload');
     await exportTo(join(folder, 'new.peerloom'), old.runtime);
     for (const file of [join(folder, 'new.peerloom'), join(released, 'space.peerloom')])
       expect(await importFrom(file, fresh.runtime)).toMatchObject({ ok: true });

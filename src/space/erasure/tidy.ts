@@ -21,7 +21,7 @@ import { contentsOf, isSame, treesOf } from './contents.ts';
 import { tidyCollections } from './tidy-collections.ts';
 import { tidyGuests } from './tidy-guests.ts';
 
-/** `lock`: the entry that warns older versions of a key rotation. The first page has no stored kind. */
+/** `lock`: the kind of `noticeEntryIds`. The first page has no stored kind. */
 const erasableKinds: readonly unknown[] = [...knownKinds, 'lock', undefined];
 /** Without these, a card that has moved to another board could be there twice, and a seat be used again. */
 const keptInTrash = new Set(['movedTo', 'wasMoved', 'isPool', 'pool', 'seat']);

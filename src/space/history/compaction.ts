@@ -3,7 +3,6 @@
  * packed batches, which the last signature of their hash chain proves anyway (PACK9).
  */
 import { equalBytes, toHex } from '../../base/bytes.ts';
-import { catalogueIdOf, compactionNote } from '../../base/ids.ts';
 import { isFounderOf } from '../../base/space-keys.ts';
 import { recordKinds, type Batch } from '../../sync/batch.ts';
 import { signaturesKeyOf } from '../../sync/packs/key.ts';
@@ -48,17 +47,11 @@ export function hasFormerFounderCompacted({ runtime, state }: Context, records: 
 /** Resolves once the record is stored, and this device's signatures are gone. */
 export async function compact(context: Context): Promise<void> {
   const { runtime, state } = context;
-  const { driver, spaceId } = runtime;
+  const { driver } = runtime;
   if (!context.isOpen) throw new TransientFailure('the space is closed');
   if (!isFounder(context, runtime.platform.device.deviceKey))
     throw new Error('only the device that founded a space can compact it');
   if (!state.isCompacted) {
-    // Versions without packs list this as a document that a newer version has made.
-    driver.transact(catalogueIdOf(state.port.config.crypto, spaceId), document => {
-      const entry = document.map('documents').map(compactionNote);
-      entry.set('kind', 'lock');
-      entry.set('title', 'Reload to update: this space was compacted');
-    });
     driver.record({ type: 'record', kind: recordKinds.compaction, bytes: new Uint8Array() });
     await until(driver, () => state.isCompacted || driver.failure !== undefined || !context.isOpen);
   }

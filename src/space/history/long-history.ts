@@ -127,8 +127,7 @@ export class LongHistory implements History {
         this.unverified !== undefined ||
         this.index.loadedFrom > 0 ||
         port.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
-      needsMerkleRoot: () =>
-        this.summary.count < this.unit || port.links().some(link => !port.acceptsPacks(link)),
+      needsMerkleRoot: () => this.summary.count < this.unit,
     });
     port.attach(this, this.index);
   }

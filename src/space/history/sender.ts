@@ -6,7 +6,6 @@ import { inMessages } from '../../replica/peers/answers.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import { encodeSyncMessage } from '../../sync/messages.ts';
 import { itemsOf } from '../../sync/packs/items.ts';
-import { isSigned } from '../../sync/batch.ts';
 import type { Context } from './context.ts';
 
 /** Answers to one peer that may wait for the disk: twice as many as it asks for ahead. */
@@ -55,22 +54,10 @@ export class Sender {
     const held = unverified
       ? { ...answer, logIndexes: logIndexes.filter(logIndex => !unverified.has(logIndex)) }
       : answer;
-    const isSent = await (port.acceptsPacks(link) ? this.#sendPacked(held) : this.#sendSigned(held));
+    const isSent = await this.#sendPacked(held);
     if (isSent && held.logIndexes.length === logIndexes.length) answer.given();
     this.#context.flush();
     return true;
-  }
-
-  /** For versions without packs (PACK5). */
-  async #sendSigned({ link, logIndexes }: Answer): Promise<boolean> {
-    const batches = await this.#context.state.log.read(logIndexes);
-    const end = batches.findIndex(batch => !isSigned(batch));
-    this.#send(
-      link,
-      (end === -1 ? batches : batches.slice(0, end)).map(({ bytes }) => bytes),
-    );
-    if (end !== -1 && this.#context.state.isCompacted) this.#context.state.port.askToUpdate(link);
-    return end === -1 && batches.length === logIndexes.length;
   }
 
   async #sendPacked({ link, logIndexes }: Answer): Promise<boolean> {

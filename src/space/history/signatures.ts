@@ -95,7 +95,7 @@ export class Signatures {
     const context = this.#context;
     const { port, log, isCompacted } = context.state;
     if (isCompacted || port.inbox.packs.length > 0) return false;
-    const links = port.links().filter(link => port.acceptsPacks(link) && !link.silent);
+    const links = port.links().filter(link => !link.silent);
     links.sort((a, b) => a.clock.behind - b.clock.behind);
     for (const source of [links, context.state.signatureSource ?? []].flat()) {
       const retries = this.#retries.get(source) ?? new Map<string, { atMs: number; afterMs: number }>();

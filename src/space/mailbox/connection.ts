@@ -19,10 +19,7 @@ export class MailboxConnection {
   fetchedFrom: string | undefined;
   /** Undefined until a server has answered. */
   isOffered: boolean | undefined;
-  /**
-   * For how long the host keeps a mailbox that nobody visits. The default is that of hosts which do not
-   * report it.
-   */
+  /** For how long the host keeps a mailbox that nobody visits. It is the usual time until the host has answered. */
   keptDays = 60;
   /** The host's limit for one mailbox, if it has reported one. */
   bytesMax: number | undefined;
@@ -36,11 +33,6 @@ export class MailboxConnection {
   constructor(runtime: SpaceRuntime, isCutOff: () => boolean) {
     this.#runtime = runtime;
     this.#isCutOff = isCutOff;
-  }
-
-  /** Undefined unless the server announces new parts. */
-  get watchable(): string | undefined {
-    return (this.#clients.get(this.fetchedFrom ?? '')?.version ?? 1) > 1 ? this.fetchedFrom : undefined;
   }
 
   async load(): Promise<{ readonly adapter: MailboxAdapter; readonly notes: MailboxNotes }> {

@@ -28,8 +28,6 @@ export interface MailboxStatus {
   readonly filesLeftOut: readonly FileLeftOut[];
   /** The first fetch from the mailbox has ended, successfully or not. */
   readonly isFirstFetchDone: boolean;
-  /** The earlier name of `isFirstFetchDone`. */
-  readonly hasLooked: boolean;
   /** The last fetch has brought everything that the mailbox held. */
   readonly isFetched: boolean;
   /**
@@ -39,7 +37,7 @@ export interface MailboxStatus {
   readonly isIncomplete: boolean;
   /** Why the last exchange did not finish. It is tried again. */
   readonly failure: MailboxFailure | undefined;
-  /** While `failure` is `mailbox-full`: the host's limit for one mailbox, unless the host is too old to report it. */
+  /** While `failure` is `mailbox-full`: the host's limit for one mailbox. */
   readonly bytesMax?: number;
   /** Set if the cause is on this device and not at the host: the error's message. `failure` is then `unreachable`. */
   readonly localError?: string;

@@ -151,7 +151,7 @@ export class MailboxSchedule {
     const expectsParts = setting.isOn || (this.#isAwaited && !runtime.locks.state.isFounder);
     const isWanted =
       expectsParts && replica.isOnline && !options.isUnattended && this.#exchange.failure !== 'locked';
-    const server = isWanted ? connection.watchable : undefined;
+    const server = isWanted ? connection.fetchedFrom : undefined;
     if (server === this.#watch?.server) return;
     this.#unwatch();
     if (server === undefined) return;

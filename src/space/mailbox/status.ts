@@ -27,7 +27,6 @@ export function statusOf(
     isOffered,
     isCurrent: isOn && isSent && isHandedOver && failure !== 'not-offered' && failure !== 'locked',
     isFirstFetchDone,
-    hasLooked: isFirstFetchDone,
     failure,
     ...(failure === 'mailbox-full' && bytesMax !== undefined && { bytesMax }),
     ...(localError !== undefined && { localError }),

@@ -19,7 +19,7 @@ export function processPlatform(
         await reach('verify.done');
         answer(holds);
       }),
-    commits: { coalesces: true },
+    pipelines: false,
     scheduler: {
       startTicks: tick => {
         const ticking = setInterval(tick, tickEveryMs);

@@ -85,7 +85,7 @@ export class Codes {
   /** Like `all`, with the registrations of ended codes. */
   registered(): Registration[] {
     const anchored = this.#anchored();
-    // Codes of version 2 are in the map only for older versions. Any writer can write there.
+    // Any writer can write in the map, so for a code of version 2 it only shows that the space has a code.
     const mapped = this.#mapped(new Set(anchored.map(({ key }) => key.signingKey)));
     return [...anchored, ...mapped].filter(({ key, device }) => this.mayWrite(device) || this.#isKept(key));
   }

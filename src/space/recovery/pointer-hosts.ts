@@ -30,10 +30,7 @@ type Context = AccessContext & { readonly enterOldRoom: EnterOldRoom };
 export type Reach = 'server' | 'members' | 'nowhere';
 
 export class PointerHosts {
-  /**
-   * For how long the host keeps a mailbox that nobody visits. The default is that of older hosts, which do
-   * not report it.
-   */
+  /** For how long the host keeps a mailbox that nobody visits. It is the usual time until the host has answered. */
   keptDays = 60;
   readonly #context: Context;
   readonly #codes: Codes;
@@ -110,7 +107,7 @@ export class PointerHosts {
     if (pointer === undefined || registration === undefined) return;
     const keys = spaceKeysOf(ciphers.crypto, fromHex(registration.anchor?.room ?? registration.key.place));
     const room: ReturnType<EnterOldRoom> = enterOldRoom(keys, platform.network.servers, {
-      // Other members come here too. Version 1.0 does not ask, so its codes' pointers go to everybody.
+      // Other members come here too. The room of a code of version 1 is its own, so its pointer goes to everybody.
       present: session => registration.anchor ?? room.send(session, pointer),
       note: (from, text) => text === pointerWanted && room.send(from, pointer),
     });

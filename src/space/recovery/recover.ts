@@ -48,9 +48,24 @@ export async function rendezvousOf({ platform, locks, spaceId }: SpaceRuntime): 
 }
 
 /** `answered`: every server that hosts mailboxes has been read. */
-export type ServerState = 'answered' | 'unreachable' | 'not-offered';
+export type ServerState = 'answered' | 'unreachable' | 'not-offered' | 'must-update' | 'server-outdated';
 
-const searchAgainMs = { unreachable: 3000, answered: 15_000, 'not-offered': 60_000 };
+const searchAgainMs = {
+  unreachable: 3000,
+  answered: 15_000,
+  'not-offered': 60_000,
+  'must-update': 60_000,
+  'server-outdated': 15_000,
+};
+
+/** `failures`: one for each server, undefined if it has answered. */
+function serverStateOf(failures: readonly (MailboxFailure | undefined)[]): ServerState {
+  const offering = failures.filter(failure => failure !== 'not-offered');
+  if (offering.length === 0) return 'not-offered';
+  if (offering.includes('must-update')) return 'must-update';
+  if (offering.includes('server-outdated')) return 'server-outdated';
+  return offering.some(Boolean) ? 'unreachable' : 'answered';
+}
 
 /**
  * Reports each pointer once, until `signal` aborts: those of the servers, which are asked again and again, and those of
@@ -90,8 +105,7 @@ export async function findSpaces(
   const search = async (): Promise<void> => {
     const pointers: Pointer[] = [];
     const failures = await Promise.all(tools.servers.urls.map(server => readServer(server, pointers)));
-    const offering = failures.filter(failure => failure !== 'not-offered');
-    state = offering.length === 0 ? 'not-offered' : offering.some(Boolean) ? 'unreachable' : 'answered';
+    state = serverStateOf(failures);
     if (signal.aborted) return;
     found(pointers, state);
     cancel = tools.after(searchAgainMs[state], () => void search());

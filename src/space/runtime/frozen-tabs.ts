@@ -9,13 +9,12 @@ import type { TabLock, TabLocks } from './tab-locks.ts';
 const pingsMax = 3;
 const probeEveryMs = 2000;
 
-/** `unfenced`: silent, and of an older version, which never answers. */
-export type Holder = 'none' | 'running' | 'frozen' | 'unfenced';
+export type Holder = 'none' | 'running' | 'frozen';
 
 export async function holderOf(locks: TabLocks, name: string): Promise<Holder> {
-  if ((await locks.inspect(name)).tabs === 0) return 'none';
+  if (!(await locks.isHeld(name))) return 'none';
   for (let pings = 0; pings < pingsMax; pings++) if (await locks.ping(name)) return 'running';
-  return (await locks.inspect(name)).isStealable ? 'frozen' : 'unfenced';
+  return 'frozen';
 }
 
 export interface Contender extends JobSystem {

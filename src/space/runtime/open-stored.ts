@@ -93,13 +93,17 @@ export const isTailInDoubt = ({ wasClosedCleanly, stored }: InitialState): boole
   !wasClosedCleanly && !isEmpty(stored);
 
 export function configOf(
-  { clock, random, randomBytes, device: { deviceKey, sealingKey }, disk, network, commits }: Platform,
+  { clock, random, randomBytes, device: { deviceKey, sealingKey }, disk, network, pipelines }: Platform,
   { replica }: RuntimeOptions,
   credentials: SpaceCredentials,
   chunk: AccessChunk | undefined,
 ): Config {
   return {
-    ...{ packs: true, ...replica, ...commits, clock, random, crypto: nobleCrypto },
+    ...replica,
+    pipelines,
+    clock,
+    random,
+    crypto: nobleCrypto,
     keys: chunk?.keysOf(credentials) ?? spaceKeysOf(nobleCrypto, credentials.secret ?? new Uint8Array()),
     gate: chunk?.gateOf(credentials, deviceKey),
     device: { deviceKey, sealingKey },

@@ -9,7 +9,6 @@ import type { SpaceKeys } from '../../base/space-keys.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { Servers } from '../../net/webrtc/old-room.ts';
 import type { LinkIdentity } from '../../net/webrtc/proven-link.ts';
-import type { ReplicaConfig } from '../../replica/config.ts';
 import type { RaftGroupConfig } from '../../replica/raft-group/config.ts';
 import type { VerifierSetup } from '../../replica/history/verifier.ts';
 import type { PeerNetwork } from '../../replica/peers/peer-network.ts';
@@ -173,7 +172,8 @@ export interface Platform extends System {
   readonly scheduler: Scheduler;
   readonly host: Host;
   readonly load: LazyAdapters;
-  readonly commits: Pick<ReplicaConfig, 'coalesces' | 'pipelines'>;
+  /** Whether the disk accepts a commit before it has answered the one before (SYNC132). */
+  readonly pipelines: boolean;
 }
 
 /** `initial` is separate so that a long log is not retained for the life of the platform. */

@@ -41,7 +41,7 @@ export type RuntimeState = 'opening' | 'recovering' | 'running' | 'rekeying' | '
 
 export interface RuntimeOptions {
   readonly profile: Profile;
-  readonly replica: Pick<ReplicaConfig, 'documents' | 'packs' | 'role' | 'snapshots' | 'traced'>;
+  readonly replica: Pick<ReplicaConfig, 'documents' | 'role' | 'snapshots' | 'traced'>;
   /** If it returns false, services get `mustReopen` instead. */
   readonly reopensInPlace: (reason: ReopenReason, state: RuntimeState) => boolean;
   /** Whether the user of the runtime can continue with this successor. By default it can. */

@@ -18,17 +18,16 @@ export interface LockRequest {
 export interface TabLocks {
   /** Undefined if it is not available, or the wait was aborted. */
   request(name: string, options: LockRequest): Promise<TabLock | undefined>;
-  /** Whether a holder answers within a second. Older versions never do. */
+  /** Whether a holder answers within a second. */
   ping(name: string): Promise<boolean>;
-  /** `tabs` hold it or wait for it. `isStealable`: all of them survive a theft. */
-  inspect(name: string): Promise<{ readonly tabs: number; readonly isStealable: boolean }>;
+  isHeld(name: string): Promise<boolean>;
 }
 
 const tabsMax = 64;
 
 export interface TabClaim {
   readonly number: number;
-  /** Guards the Raft member state of this tab index. For older versions it guards the log too. */
+  /** Guards the Raft member state of this tab index. */
   readonly memberLock: TabLock;
   release(): void;
 }

@@ -92,7 +92,7 @@ export class MailboxService implements Mailbox, Service {
     return statusOf(context, exchange, this.#status.isFirstFetchDone);
   }
   /** @internal The server, for others that use it. */
-  get host(): Readonly<Pick<MailboxConnection, 'fetchedFrom' | 'keptDays' | 'watchable'>> {
+  get host(): Readonly<Pick<MailboxConnection, 'fetchedFrom' | 'keptDays'>> {
     return this.#shared.connection;
   }
   /** @internal It does not double: the requests go on, and their late answers lengthen it. */

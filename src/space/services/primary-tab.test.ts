@@ -1,11 +1,9 @@
 /** Tabs of one browser in virtual time. `year` has the random stories, and e2e/bookings/frozen-tabs.spec.ts real tabs. */
 import { expect, test } from 'vitest';
 import { VirtualDevice } from '../../sim/year/device.ts';
-import { Freezer } from '../../sim/year/tabs/freezer.ts';
 import { LockManager } from '../../sim/year/tabs/lock-manager.ts';
 import { Tab } from '../../sim/year/tabs/tab.ts';
 import { VirtualWorld } from '../../sim/year/world.ts';
-import { tabLockOf } from '../runtime/tab-locks.ts';
 
 function inBrowser(story: (first: Tab, open: () => Promise<Tab>, world: VirtualWorld) => Promise<void>) {
   const world = new VirtualWorld(1);
@@ -58,15 +56,18 @@ test('[AGREE37] a tab that was only asleep serves reads once it has checked that
     expect(await get(first)).toMatchObject({ ok: true });
   }));
 
-test('[AGREE39] the primary role is not stolen from a tab of an older release, which is reported until it closes', () =>
+test('[AGREE39] a running tab of an older version keeps the vote, and is reported until it closes', () =>
   inBrowser(async (first, open, world) => {
-    const { locks } = first.browser;
-    const released = new Freezer(world);
-    await first.runtime.close();
-    await locks.locksOf(released, true).request(tabLockOf(first.runtime.spaceId, 0), {});
-    const { group } = await open();
+    const { group, runtime } = await open();
+    const { driver, replica } = runtime;
+    driver.step({
+      type: 'other-version',
+      session: 'older',
+      peer: { version: 1, deviceId: replica.deviceId },
+    });
+    await world.sleep(5000);
     expect([group.tabIndex, group.tabInTheWay]).toEqual([1, 'older-version']);
-    locks.closed(released);
+    await first.runtime.close();
     await world.sleep(1000);
     expect([group.tabIndex, group.tabInTheWay]).toEqual([0, undefined]);
   }));

@@ -18,8 +18,6 @@ import { MemberFence, stallMs } from './member-fence.ts';
 const theftGraceMs = stallMs + 500;
 /** A transaction of a few rows that takes longer is waiting for another tab's. */
 const blockedAfterMs = 8000;
-/** A link to a tab of an older version takes a moment to open. */
-const unlinkedProbesMax = 3;
 
 /** Another tab that only a person can get out of the way. */
 export type TabInTheWay = 'older-version' | 'frozen-transaction';
@@ -32,7 +30,6 @@ export class PrimaryTabChooser {
   readonly #join: (memberStorage: MemberStorage, fence?: MemberFence) => void;
   /** The lock of tab index 0, if the tab opened with it and has not lost it. It outlasts a change of key. */
   #openedWith: TabLock | undefined;
-  #unlinkedProbes = 0;
 
   constructor(
     runtime: SpaceRuntime,
@@ -134,22 +131,14 @@ export class PrimaryTabChooser {
   }
 
   async #probed(holder: Holder, tenure: Jobs): Promise<void> {
-    const isUnlinked = holder === 'unfenced' && !(await this.#areOtherTabsLinked());
-    this.#unlinkedProbes = isUnlinked ? this.#unlinkedProbes + 1 : 0;
-    this.inTheWay = this.#unlinkedProbes >= unlinkedProbesMax ? 'older-version' : undefined;
+    const { replica } = this.#runtime;
+    // A running tab keeps the vote, although it cannot link to this one (AGREE39).
+    const isOlder = holder === 'running' && replica.otherVersions.outdated.includes(replica.deviceId);
+    this.inTheWay = isOlder ? 'older-version' : undefined;
     if (holder !== 'frozen') return;
     const cancel = tenure.after(blockedAfterMs, () => (this.inTheWay = 'frozen-transaction'));
     await this.#shared.raiseToken().finally(cancel);
     this.inTheWay = undefined;
-  }
-
-  async #areOtherTabsLinked(): Promise<boolean> {
-    const { tabs } = await this.#shared.locks.inspect(this.#lockName);
-    const { replica } = this.#runtime;
-    const linked = replica
-      .status()
-      .peers.filter(peer => peer.deviceId === replica.deviceId && peer.state === 'connected');
-    return linked.length + 1 >= tabs;
   }
 }
 

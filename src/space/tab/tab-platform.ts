@@ -69,7 +69,7 @@ export async function openTabPlatform(
       verify: (signed, answer) => verifying.verify(signed, answer),
       disk: diskOf(storage, commitWorker),
       host: hostOf(spaceId),
-      commits: { coalesces: true, pipelines: true },
+      pipelines: true,
       scheduler: {
         startTicks: tick => commitWorker.onTick(tick),
         setSlowTicks: isSlow => commitWorker.setSlow(isSlow),

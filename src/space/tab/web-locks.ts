@@ -1,11 +1,9 @@
-/** Web Locks whose holders answer pings, and show that they survive a theft (AGREE35). */
+/** Web Locks whose holders answer pings (AGREE35). */
 import type { TabLocks } from '../runtime/tab-locks.ts';
 
 const pingMs = 1000;
 
-/** A shared lock that a tab has for as long as it holds or waits for `name`. Older versions take none. */
-const markerOf = (name: string): string => `stealable ${name}`;
-const channelOf = (name: string): BroadcastChannel => new BroadcastChannel(markerOf(name));
+const channelOf = (name: string): BroadcastChannel => new BroadcastChannel(`stealable ${name}`);
 
 /** Chromium delivers broadcasts to a frozen tab, but no answer to a query. A timer would be late in any hidden tab. */
 async function pong(name: string): Promise<void> {
@@ -27,7 +25,7 @@ export const webLocks: TabLocks = {
           channel.onmessage = ({ data }) => data === 'ping' && pong(name);
           resolve({ stolen: stolen.signal, release });
         });
-      const ended = navigator.locks
+      navigator.locks
         .request(name, options, hold)
         .catch((error: unknown) => {
           if (channel !== undefined) stolen.abort();
@@ -35,7 +33,6 @@ export const webLocks: TabLocks = {
         })
         .then(() => resolve(undefined), reject)
         .finally(() => channel?.close());
-      navigator.locks.request(markerOf(name), { mode: 'shared' }, () => ended).catch(reject);
     }),
 
   ping: name => {
@@ -47,12 +44,5 @@ export const webLocks: TabLocks = {
     }).finally(() => channel.close());
   },
 
-  inspect: async name => {
-    const { held = [], pending = [] } = await navigator.locks.query();
-    const tabsOf = (wanted: string) =>
-      [...held, ...pending].flatMap(lock => (lock.name === wanted ? [lock.clientId] : []));
-    const marked = tabsOf(markerOf(name));
-    const tabs = tabsOf(name);
-    return { tabs: tabs.length, isStealable: tabs.every(tab => marked.includes(tab)) };
-  },
+  isHeld: async name => (await navigator.locks.query()).held?.some(lock => lock.name === name) === true,
 };

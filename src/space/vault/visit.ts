@@ -3,6 +3,7 @@ import { concatBytes } from '../../base/bytes.ts';
 import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { vaultPieceBytesMax } from '../../base/limits.ts';
+import { protocolVersion } from '../../base/protocol-version.ts';
 import type { LinkId } from '../../net/transport.ts';
 import { longestRoundTripMs } from '../../net/webrtc/server-round-trips.ts';
 import {
@@ -25,9 +26,16 @@ const answeredWithinMs = 60_000;
 
 /**
  * `away`: no vault answers in the room. `cut`: it stopped answering. `nonsense`: its answer is malformed, or
- * does not match the request.
+ * does not match the request. `must-update`, `vault-outdated`: its protocol version is higher, or lower.
  */
-export type VisitFault = Refusal | 'no-server' | 'away' | 'cut' | 'nonsense';
+export type VisitFault =
+  | Refusal
+  | 'no-server'
+  | 'away'
+  | 'cut'
+  | 'nonsense'
+  | 'must-update'
+  | 'vault-outdated';
 
 export class VisitFailed extends Error {
   override readonly name = 'VisitFailed';
@@ -118,10 +126,7 @@ export class Visit {
   /** For requests that do no harm when they are repeated. */
   async #ask<Type extends Answer['type']>(request: Request, type: Type): Promise<AnswerOf<Type>> {
     const answer = await this.#askOnce(request, type);
-    if (answer !== 'rerouted') return answer;
-    // A vault of 1.2 may still answer, on the new link. That has to fail here, and not pass for a later piece.
-    await this.list();
-    return this.#ask(request, type);
+    return answer === 'rerouted' ? this.#ask(request, type) : answer;
   }
 
   /** `rerouted`: a direct link has replaced the relayed one, and the request or its answer is lost (VAULT14). */
@@ -169,6 +174,8 @@ function findVault(
     const unsubscribe = mesh.subscribe(event => {
       if (event.type === 'signaling' && event.state === 'unreachable') fail('no-server');
       else if (event.type === 'signaling' && event.state === 'connected') watchEmptiness();
+      else if (event.type === 'other-version' && event.peer !== undefined && mayBeVault(event.session))
+        fail(event.peer.version > protocolVersion ? 'must-update' : 'vault-outdated');
       else if (event.type === 'met' && mayBeVault(event.session)) {
         if (event.isMet) candidates.add(event.session);
         else candidates.delete(event.session);

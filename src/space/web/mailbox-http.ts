@@ -1,5 +1,6 @@
 /** One request to a server's mailboxes, by `fetch`. Never rejects. */
 import { concatBytes } from '../../base/bytes.ts';
+import { protocolVersion } from '../../base/protocol-version.ts';
 import {
   answerBytesMax,
   decodeAnswer,
@@ -8,6 +9,7 @@ import {
   type Request,
   keptDaysHeader,
   limitHeader,
+  mailboxPath,
   versionHeader,
 } from '../../services/mailbox/messages.ts';
 import type { MailboxFailure, Reply } from '../../services/mailbox/ports.ts';
@@ -19,8 +21,11 @@ const stallMs = 60_000;
 /** A browser lets a request outlive its page only if it is shorter than 64 KiB. */
 const keepaliveBytesMax = 60_000;
 
-/** What a proxy, or a server of an older version, may return instead of an answer. */
-function failureOf({ status }: Response): MailboxFailure {
+/** What a proxy, or a server of another protocol version, may return instead of an answer. */
+function failureOf({ status, headers }: Response): MailboxFailure {
+  const version = parseInt(headers.get(versionHeader) ?? '', 10);
+  if (version > protocolVersion) return 'must-update';
+  if (version < protocolVersion) return 'server-outdated';
   if (status === 413) return 'too-large';
   if (status === 429) return 'rate';
   return status === 200 || status >= 500 || status === 408 ? 'unreachable' : 'not-offered';
@@ -44,21 +49,19 @@ export async function requestOf(
   };
   if (!keepalive) closing.addEventListener('abort', abort);
   try {
-    const url = new URL('mailbox', server.replace(/^ws/, 'http'));
+    const url = new URL(mailboxPath, server.replace(/^ws/, 'http'));
     const { signal } = stop;
     const response = await send(url, { method: 'POST', body, keepalive, redirect: 'error', signal });
     const answer = decodeAnswer(await bodyOf(response, progressed));
     const bytesMax = parseInt(response.headers.get(limitHeader) ?? '', 10);
     const fileBytesMax = parseInt(response.headers.get(fileLimitHeader) ?? '', 10);
     const keptDays = parseFloat(response.headers.get(keptDaysHeader) ?? '');
-    const hostVersion = parseInt(response.headers.get(versionHeader) ?? '', 10);
     return answer.ok
       ? {
           ...answer.value,
           ...(bytesMax >= 0 && { bytesMax }),
           ...(fileBytesMax >= 0 && { fileBytesMax }),
           ...(keptDays >= 0 && { keptDays }),
-          ...(hostVersion > 1 && { hostVersion }),
         }
       : { type: 'refused', reason: failureOf(response) };
   } catch {

@@ -55,7 +55,7 @@ export function createMembership({ group, name, publicKey, clock, random }: Memb
   const session = toHex(Uint8Array.from({ length: idBytes }, () => random.below(256)));
   const membership = new Membership({
     ...{ spaceId, session, crypto, clock, random },
-    ...{ replicaId: id, deviceKey: publicKey, slot: 0, logIncarnation: 0, versions: [1] },
+    ...{ replicaId: id, deviceKey: publicKey, slot: 0, logIncarnation: 0 },
     profile: { name, colour: 1, role: 'editor', visible: true },
     stateHash: () => new Uint8Array(8),
   });

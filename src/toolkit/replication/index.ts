@@ -24,7 +24,3 @@ export type { ChainMember, Mode, ReplicaState, View } from './primary-backup/vie
 export type { Effect } from './outbox.ts';
 export type { MemberId } from '../../consensus/member.ts';
 export type { Clock } from '../../base/ports.ts';
-
-// Earlier names, kept for compatibility.
-export type { QuorumRequest as QuorumAsk } from './quorum/host.ts';
-export type { ReplicaRequest as ReplicaAsk } from './primary-backup/host.ts';

@@ -4,8 +4,6 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { TextSession } from '../../space/document-sessions.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { boardTree } from '../model/board.ts';
-import { Note } from '../model/notes.ts';
 import { closeEntry, readReview, targetKey } from '../model/review.ts';
 import type { NoteSession, NoteText } from '../model/session.ts';
 import { isEdit, type UndoPlan } from './plan-undo.ts';
@@ -55,9 +53,6 @@ export function applyUndo(
   // After the record, these are the admin's own edits, so no later undo judges them by the rule and removes them.
   for (const { documentId, text, putBack } of steps) if (text && putBack) writeText(documentId, text);
   for (const followUp of followUps) followUp();
-  for (const { subject, node, text } of edits)
-    if (text !== undefined && node !== undefined)
-      new Note(session, subject as DocumentId, boardTree, node).mirror();
   if (request.type === 'take-back') return;
 
   // Notices about the undone edits, such as "Kim deleted Monday, which you booked", no longer hold.

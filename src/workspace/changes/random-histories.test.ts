@@ -93,7 +93,7 @@ class RandomEdits {
     if (node && depth === 1 && action === 'note') {
       const note = new Note(session, documentId, name, node);
       note.page.replace(0, Math.min(1, note.page.text().length), title);
-      note.mirror();
+      note.settle();
     }
     values.transact(document => {
       if (node === undefined || action === 'add') {

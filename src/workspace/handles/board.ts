@@ -134,7 +134,7 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
       if (note === undefined || note === stored.read()) return;
       stored.settle();
       this.context.space.textOf(stored.id).set(note);
-      stored.mirror();
+      stored.settle();
     });
   }
 

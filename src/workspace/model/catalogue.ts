@@ -11,7 +11,7 @@
  * Removing a document only sets a mark, which can be removed again: nobody loses text because someone else
  * tidied up.
  */
-import { adminNote, compactionNote, isId, accessListNote, type DocumentId } from '../../base/ids.ts';
+import { isId, noticeEntryIds, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -82,9 +82,7 @@ function idsIn(
   firstPage: DocumentId,
 ): Readonly<Record<'unplaced' | 'placed', readonly DocumentId[]>> {
   const known = new Set<Value>([firstPage, ...document.map('documents').keys().filter(isId)]);
-  known.delete(accessListNote);
-  known.delete(adminNote);
-  known.delete(compactionNote);
+  for (const id of noticeEntryIds) known.delete(id);
   const ordered = new Set(document.list('order').toArray());
   const only = (ids: ReadonlySet<Value>, holds: (id: Value) => boolean) =>
     [...ids].filter(holds) as DocumentId[];

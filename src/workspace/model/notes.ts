@@ -1,14 +1,13 @@
 /**
  * The note of a tree node, such as a card: a collaborative text like a page's, under a derived id.
  *
- * Released versions store a note as the node's last-writer-wins value `note`, and so do imports. That value
- * is still read and written:
+ * An import stores a note as the node's last-writer-wins value `note`, as versions up to 1.5 did beside the
+ * text:
  *
  * - A stored value that is not yet **known** is merged into the text by the first writer who opens the note.
  *   Until then `read` shows what the merge will give. A merge never deletes.
  * - Two devices may merge the same value concurrently. Each records the characters it inserted as a **copy**.
  *   Of equal copies the first counts; the others are hidden at once and deleted later.
- * - After editing, the text is stored as the value again, so that older tabs show it.
  *
  * docs/protocols/app-documents.md has the stored form.
  */
@@ -119,7 +118,6 @@ export class Note<Text extends NoteText = NoteText> {
   restore(value: string): void {
     this.settle();
     this.#merge(value);
-    this.mirror();
   }
 
   /** Adds to the text what a stored value says and the text lacks. */
@@ -135,20 +133,6 @@ export class Note<Text extends NoteText = NoteText> {
         this.#record([hashOf(hashOf(value) + insert), id.replicaId, id.counter, insert.length]);
     }
     this.#record(hashOf(value));
-  }
-
-  /** Stores the text as the node's value, for older tabs. */
-  mirror(): void {
-    this.settle();
-    const value = this.page
-      .text()
-      .slice(0, noteLengthMax)
-      .replace(/[\ud800-\udbff]$/, '');
-    if (value === this.#stored) return;
-    this.#values.transact(document => {
-      this.#facts.add(hashOf(value));
-      document.tree(this.#tree).set(this.#node, 'note', value);
-    });
   }
 
   #missing(text: string, value: string): ReturnType<typeof missingFrom> {

@@ -28,8 +28,6 @@ export const markdownAttribute = 'data-peerloom-markdown';
 export function ownMarkdown(data: DataTransfer): string | undefined {
   const html = data.getData('text/html');
   if (data.types.includes(markdownType)) return data.getData(markdownType);
-  // Versions up to 1.1 copy the Markdown as the plain text.
-  if (html.includes(' data-peerloom=')) return data.getData('text/plain');
   const encoded = new RegExp(` ${markdownAttribute}="([^"]*)"`).exec(html)?.[1];
   return new URLSearchParams(encoded).get('text') ?? undefined;
 }

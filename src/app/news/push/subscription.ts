@@ -84,8 +84,6 @@ export async function sendTest(server: string): Promise<TestOutcome | undefined>
     { isTest: true },
   );
   const answer = await postBell(server, bell);
-  // A server of 1.2 forwards it like any bell.
-  if (answer?.status === 202) return 'sent';
   if (answer?.status !== 200) return 'no-server';
   const { outcome } = (await answer.json()) as { outcome: ServiceOutcome };
   if (outcome !== 'gone') return outcome;

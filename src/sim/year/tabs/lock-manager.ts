@@ -5,7 +5,6 @@ import type { Freezer } from './freezer.ts';
 
 interface Claim {
   readonly tab: Freezer;
-  readonly isReleasedVersion: boolean;
   readonly grant: () => void;
   readonly stolen: AbortController;
 }
@@ -20,20 +19,19 @@ export class LockManager {
     this.#world = world;
   }
 
-  locksOf(tab: Freezer, isReleasedVersion = false): TabLocks {
+  locksOf(tab: Freezer): TabLocks {
     return {
-      request: (name, options) =>
-        tab.deliver('locks', this.#request({ tab, isReleasedVersion }, name, options)),
+      request: (name, options) => tab.deliver('locks', this.#request(tab, name, options)),
       ping: async name => {
         const [holder] = this.#queueOf(name);
-        const answers = holder !== undefined && !holder.tab.isFrozen && !holder.isReleasedVersion;
+        const answers = holder !== undefined && !holder.tab.isFrozen;
         await tab.deliver('timers', this.#world.sleep(answers ? 1 : 1000));
         return answers;
       },
-      inspect: async name => {
-        const queue = [...this.#queueOf(name)];
+      isHeld: async name => {
+        const isHeld = this.#queueOf(name).length > 0;
         await tab.deliver('locks', this.#world.sleep(1));
-        return { tabs: queue.length, isStealable: !queue.some(claim => claim.isReleasedVersion) };
+        return isHeld;
       },
     };
   }
@@ -47,7 +45,7 @@ export class LockManager {
   }
 
   #request(
-    owner: Pick<Claim, 'tab' | 'isReleasedVersion'>,
+    tab: Freezer,
     name: string,
     { ifAvailable, steal, signal }: LockRequest,
   ): Promise<TabLock | undefined> {
@@ -56,7 +54,7 @@ export class LockManager {
     return new Promise(resolve => {
       const stolen = new AbortController();
       const release = (): void => this.#remove(name, other => other === claim);
-      const claim: Claim = { ...owner, stolen, grant: () => resolve({ stolen: stolen.signal, release }) };
+      const claim: Claim = { tab, stolen, grant: () => resolve({ stolen: stolen.signal, release }) };
       this.#queues.set(name, steal ? [claim, ...waiting] : [...this.#queueOf(name), claim]);
       this.#queueOf(name)[0]?.grant();
       if (steal) {

@@ -70,7 +70,6 @@ export const CONTENTS = {
       ['README.md', 'Overview'],
       'docs/glossary.md',
       'CHANGELOG.md',
-      'docs/older-versions.md',
       'ARCHITECTURE.md',
       'SECURITY.md',
       'CONTRIBUTING.md',

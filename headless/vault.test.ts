@@ -18,16 +18,20 @@ import { concatBytes } from '../src/base/bytes.ts';
 import { vaultPieceBytesMax } from '../src/base/limits.ts';
 import { encodeLinkFragment } from '../src/base/space-keys.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
+import { nobleCrypto } from '../src/base/crypto.ts';
+import { openEnd } from '../src/net/webrtc/mesh-end.testing.ts';
+import { newIdentity, newSpace } from '../src/net/webrtc/space.testing.ts';
 import { Mesh } from '../src/net/webrtc/mesh.ts';
 import { asVisitor } from '../src/space/vault/fetch.ts';
 import { bringUpToDate, generateKey, entryOf } from '../src/space/vault/keeper.ts';
 import { nobody } from '../src/space/vault/room.ts';
 import { Visit } from '../src/space/vault/visit.ts';
 import { encodeEntry, signedPartOf } from '../src/services/vault/entry.ts';
-import { encodeKeepFragment } from '../src/services/vault/link.ts';
+import { encodeKeepFragment, roomKeysOf } from '../src/services/vault/link.ts';
 import { readOptions } from './options.ts';
 import { VaultFolder, vaultPoints } from './vault-folder.ts';
 import { readKeepLink, readVaultOptions } from './vault-options.ts';
+import { nodeNetwork } from './vault.ts';
 import { Laptop, leaksOnDisk, never } from './vault.testing.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'peerloom-vault-'));
@@ -400,4 +404,21 @@ test.concurrent('[PEER7] each kind of link is refused where the other belongs, a
     expect(read(...args).ok).toBe(false);
     expect(JSON.stringify(read(...args))).not.toContain(fragment);
   }
+});
+
+test.each([
+  [3, 'must-update'],
+  [1, 'vault-outdated'],
+])('[VAULT15] a visit to a vault of version %i fails as %s', async (version, reason) => {
+  const key = generateKey();
+  const room = { ...newSpace(), ...roomKeysOf(nobleCrypto, key) };
+  const place = { ...nodeNetwork([url]), self: '0'.repeat(32) };
+  const { transport } = await openEnd(place, room, 1, newIdentity(room, { version }));
+  const ticking = setInterval(() => transport.tick(), 50);
+  closedAfterwards({ close: () => (clearInterval(ticking), transport.close()) });
+  transport.setOnline(true);
+  const visit = Visit.during(nodeNetwork([url]), { key, isExpected: true }, await nobody(), never, one =>
+    one.list(),
+  );
+  await expect(visit).rejects.toMatchObject({ reason });
 });

@@ -234,7 +234,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     if (refusal !== undefined) {
       metrics.add('requestsRefused', refusal.reason);
       const status = Number.parseInt(refusal.status, 10);
-      // Older pages know the short answer (src/net/webrtc/server-check.ts). The long one is for a person.
+      // Pages recognize the short answer (src/net/webrtc/server-check.ts). The long one is for a person.
       const sentence =
         refusal === leaving || request.url?.startsWith(signalingPath) ? 'Not now.' : tooManyRequests;
       answer(response, status, sentence, { ...headers, 'retry-after': '5', connection: 'close' });

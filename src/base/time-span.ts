@@ -2,7 +2,7 @@
  * The time of a slot or of a poll's answer: two instants and the zone they were planned in. This
  * module stores and reads them with `Intl` alone, so a sheet is shown without loading Temporal.
  *
- * A dated item also has its time in its title, which is all that older versions show.
+ * A dated item also has its time in its title, which exports and search read.
  */
 import { cleanTitle, titleLengthMax } from './values.ts';
 

@@ -16,7 +16,7 @@ import type { Crypto } from '../base/ports.ts';
 import { readClock, writeClock, type ReadonlyVectorClock } from '../clocks/vector-clock.ts';
 
 const magic = utf8('peerloom-backup\n');
-/** A file that holds a pack has the second, so that earlier versions report that it is too new. */
+/** A file that holds a pack has the second. */
 const fileVersions = [1, 2];
 const keyIdBytes = 16;
 export const saltBytes = 32;

@@ -4,7 +4,7 @@
  * page's own document of named values, so it syncs like anything else.
  *
  * A thread is a map under a random id. Its comments are a list, and each element's signed id says who wrote
- * it. The name and colour beside it are for older versions. Resolving is a mark that can be removed again.
+ * it. The name and colour beside it are for devices whose name is not known here. Resolving is a mark that can be removed again.
  */
 import { isId, type ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';

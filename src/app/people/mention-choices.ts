@@ -34,7 +34,7 @@ export function peopleToMention(session: PeopleSession, typed: string): MentionC
       handle: handleOf(person, all),
       hint: person.deviceId === self ? strings.you : here.includes(person.deviceId) ? strings.online : '',
     }))
-    // The English word is inserted, since versions up to 1.3 know no other.
+    // The English word is inserted, like all shared data.
     .concat({ label: strings.everyone, handle: 'everyone', hint: '' })
     .filter(({ label, handle }) => [label, handle].some(name => beginsWord(name, typed)));
   const [only, ...others] = found;

@@ -49,7 +49,7 @@ export function serversInvitedTo(): string[] {
   return serversInQuery(location.search || (typeof query === 'string' ? query : ''));
 }
 
-/** The document that this tab's invitation names after its secret, where older versions do not look. */
+/** The document that this tab's invitation names after its secret. */
 export const documentInvitedTo = (): string | undefined =>
   /^#[\w-]+\/(\w{32})/.exec(location.hash)?.[1] ?? entryState().document;
 

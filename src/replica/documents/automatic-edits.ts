@@ -1,7 +1,6 @@
 /**
  * A device signs its repairs like its owner's edits. To tell them apart, each automatic section follows a **marker**:
- * a text section without operations. Released versions apply it to no effect, whereas a new kind of section would
- * keep them from erasing history.
+ * a text section without operations. It applies to no effect, so only readers of markers need to know it.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { encodeTextOps } from '../../crdt/text/codec.ts';

@@ -5,8 +5,8 @@
  *
  * So an empty line is inserted at each seam. It is an ordinary edit, so replicas of every version have it. It
  * is made once, at the merge, and never again: if somebody joins the paragraphs later, they mean it. One
- * replica makes it: the author of the text after the seam. If that one does not, because it has gone or is of
- * an older version, the author of the text before the seam does so a little later.
+ * replica makes it: the author of the text after the seam. If that one does not, because it has gone,
+ * the author of the text before the seam does so a little later.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';

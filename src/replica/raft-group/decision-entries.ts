@@ -73,7 +73,7 @@ export function decodeEntry(requestId: string, value: Value): Entry | undefined 
 export function encodeDeciders({ devices, accessHash, epoch, signer, member, index }: Deciders): Value {
   return [version, 'deciders', devices.join(' '), 0, accessHash, epoch, signer, member, index];
 }
-/** It has the form of an entry, with a type that released versions skip. */
+/** It has the form of an entry, with a type of its own. */
 export function decodeDeciders(value: Value): Deciders | undefined {
   if (!Array.isArray(value) || value[1] !== 'deciders') return undefined;
   const entry = decodeEntry('', (value as Value[]).with(1, 'taken'));

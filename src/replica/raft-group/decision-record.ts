@@ -57,7 +57,7 @@ const signerDigits = 16;
 /** Entries per transaction, which keeps it far below its limit. */
 const entriesAtOnce = 200;
 /**
- * A leader of an older version records nothing. Then another member does, after one to two times
+ * A leader may stop before it has recorded. Then another member does, after one to two times
  * this long, so that not all of them write at once.
  */
 const leftToLeaderMs = 5000;

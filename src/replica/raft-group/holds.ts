@@ -2,7 +2,7 @@
  * Ends holds (reservations that expire unless they are confirmed) by the wall clock. The state machine's own
  * time stands still while there is no leader, so a hold of two minutes would last for as long as the leader
  * is away, and two minutes more. So the leader stores when each hold ends, and cancels those that are past
- * it, as the next leader does too. Both are commands that every released version applies.
+ * it, as the next leader does too.
  *
  * The clocks of two leaders may differ, and a hold then ends that much sooner or later. Nobody has been
  * promised the place.

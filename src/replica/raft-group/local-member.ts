@@ -120,8 +120,8 @@ export class LocalMember {
   }
   /**
    * Peers discard their logs when they receive an epoch record that replaces theirs. If this tab then closed
-   * without having stored it, the new epoch would have no voter (AGREE26). A first record replaces no log. It
-   * is sent at once, as released versions do (LOCK13), so that shared Lab links replay unchanged.
+   * without having stored it, the new epoch would have no voter (AGREE26). A first record replaces no log,
+   * and is sent at once.
    */
   #waitsForDisk({ accessHash, record }: SignedEpochRecord): boolean {
     const isOwnTakeover = record.before > 0 && record.signer === toHex(this.#host.deviceKey);

@@ -4,8 +4,7 @@
  * each to one device, so nothing can be sold twice.
  *
  * A place in hand is a booking request that nobody has made yet: its id is generated and booked like any
- * other, and the next person who books on this device gets that id. So it needs no command of its own, and a
- * released version sees a request that was confirmed early.
+ * other, and the next person who books on this device gets that id. So it needs no command of its own.
  *
  *     drawn ──▶ on the disk ──▶ booked by the group ──▶ in hand ── claim ──▶ given, on the disk ──▶ reported ──▶ settled: its sheet has it
  *                                                        └── few are left: cancelled

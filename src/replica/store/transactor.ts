@@ -33,7 +33,7 @@ const liveBytesMax = storeBytesMax / 2;
 const historyBytesMax = storeBytesMax / 8;
 /**
  * Commits of one attempt that fail only because the head has moved, before it counts as a conflict.
- * It takes a writer that ignores turns, as earlier versions do, to get there.
+ * It takes a writer that ignores turns to get there.
  */
 const submissionsMax = 20;
 

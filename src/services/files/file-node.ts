@@ -141,7 +141,7 @@ export class FileNode {
   #planSoon(): void {
     this.#planDueMs = -Infinity;
   }
-  /** Only listed devices are greeted, so a device that runs an older version receives no file messages. */
+  /** Only listed devices are greeted: the others take no part in files. */
   #greet(nowMs: number): void {
     for (const { link, device } of this.#links) {
       if (this.#receivedOn.has(link) || device === undefined || !this.#context.list.devices.has(device))

@@ -1,6 +1,6 @@
 /**
  * Stores a long history in a mailbox twice: in packs (compressed runs of batches), which is what joiners
- * fetch, and as single batches, for versions without packs and for the signatures that packs omit (MAIL16).
+ * fetch, and as single batches, for the signatures that packs omit (MAIL16).
  * It also uploads a **listing**, which says what each part (upload) holds, and a **checkpoint**, a signed
  * state from which joiners can start. Nobody waits for any of this.
  */

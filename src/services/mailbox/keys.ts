@@ -21,10 +21,7 @@ export function mailboxKeysOf(crypto: Crypto, storageKey: Uint8Array): MailboxKe
   return { token, name: mailboxNameOf(crypto, token), encryption: sealing };
 }
 
-/**
- * Attached files have a mailbox of their own: they cannot crowd out changes, and older versions never fetch
- * them.
- */
+/** Attached files have a mailbox of their own, so that they cannot crowd out changes. */
 export const fileMailboxKeysOf = (crypto: Crypto, { encryption: sealing }: MailboxKeys): MailboxKeys =>
   mailboxKeysOf(crypto, crypto.hmacSha256(sealing, utf8('peerloom/mailbox-files/v1')));
 

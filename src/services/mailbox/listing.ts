@@ -1,7 +1,7 @@
 /**
  * A listing is a part (mailbox upload) that describes what other parts hold, so that a device need not fetch
  * them to find out (MAIL17). The host's list has only ids, owners and sizes, so a listing is padded to a size
- * that marks it. Earlier versions find no batch in it. Bytes: docs/protocols/mailbox.md.
+ * that marks it. Bytes: docs/protocols/mailbox.md.
  */
 import { type Decoded, type Reader, Writer, decode, readSome } from '../../base/codec.ts';
 import { type BatchId, type ReplicaId, batchIdBytes, idBytes } from '../../base/ids.ts';

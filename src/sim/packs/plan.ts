@@ -34,7 +34,6 @@ export interface PacksPlan {
   readonly longLogBatches: number;
   readonly diskStallMs: number;
   readonly hasMailbox: boolean;
-  /** One device announces no packs, like versions before 1.0. Compacting would shut it out. */
   readonly steps: readonly Step[];
 }
 

@@ -1,5 +1,5 @@
 /**
- * Statements: signed JSON that older versions pass on without reading it (docs/protocols/recovery.md). Any
+ * Statements: signed JSON in the catalogue (docs/protocols/recovery.md). Any
  * writer can overwrite a map's entry, and erasing history drops a batch's signature. So a statement has its
  * own signature, and is stored in a grow-only set.
  */

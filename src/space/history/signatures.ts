@@ -1,7 +1,7 @@
 /**
  * Transfers the signatures of the batches inside packs between peers, after the history itself has arrived
  * (PACK5). A pack is a compressed run of batches, and carries only the last signature of each hash chain.
- * Only versions without packs need the others. Peers cut their packs differently, so a request names a run of
+ * The others let a batch be sent alone. Peers cut their packs differently, so a request names a run of
  * one log.
  */
 import { concatBytes } from '../../base/bytes.ts';

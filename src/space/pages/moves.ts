@@ -1,6 +1,6 @@
 /**
- * The record of lines moved within a page (docs/protocols/app-documents.md). Older versions can show lines
- * only in the order of the text, so a move has to delete its lines and write copies. A CRDT mark says which
+ * The record of lines moved within a page (docs/protocols/app-documents.md). A page shows its lines
+ * in the order of the text, so a move has to delete its lines and write copies. A CRDT mark says which
  * character each copy stands for, so that the repair after a merge can repeat other people's edits there
  * (MERGE8 of src/workspace/merge/text/SPEC.md).
  */

@@ -15,6 +15,7 @@ import { codesAtStake, pairingsOf } from '../access/removal.ts';
 import { indexTokenOf, putOf } from './boxes.ts';
 import { fingerprintOf, formatCode, newCodeSecret, parseCode, recoveryCodeOf } from './code.ts';
 import { lossStateOf } from './lost-device.ts';
+import { findSpaces, rendezvousOf } from './recover.ts';
 import { openPointer } from './pointer.ts';
 import { openBox, encryptBox, type BoxContent } from './encrypted-box.ts';
 import { clubOn, found, locksOn, paired, recovered, reported, story, visit } from './stories.testing.ts';
@@ -436,3 +437,18 @@ test('the two versions of a printed code are distinguished', () => {
     1, 2,
   ]);
 });
+
+test.for(['must-update', 'server-outdated'] as const)(
+  '[MAIL29] a search by recovery code reports %s',
+  rest,
+  reason =>
+    story(async ({ world, ana, code }) => {
+      const tools = await rendezvousOf((await found(ana, 'Diary')).runtime);
+      world.host.intercept = () => Promise.resolve({ type: 'refused', reason });
+      const states: string[] = [];
+      const done = new AbortController();
+      await findSpaces(tools, code, (_pointers, state) => states.push(state), done.signal);
+      done.abort();
+      expect(states).toEqual([reason]);
+    })(),
+);

@@ -3,7 +3,7 @@
  *
  * The sender signs an envelope, since whoever passes it on could otherwise speak for anyone, and it
  * floods the overlay. A route would be cheaper, but could lead through a member that does not
- * forward, such as an earlier version. Each member passes envelopes on in the order of their arrival,
+ * forward, such as a tab of the app. Each member passes envelopes on in the order of their arrival,
  * so one high-water mark for each sender stops duplicates and keeps the order.
  */
 import { equalBytes } from '../../base/bytes.ts';

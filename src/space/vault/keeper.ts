@@ -142,7 +142,7 @@ export async function bringUpToDate(
   }
 
   if (found === undefined || !equalBytes(found.owner, device.deviceKey)) return undefined;
-  // A key that stays gets the new mark too, or an older version would replace it.
+  // A key that stays gets the new mark too (VAULT13).
   const marked = found.mark === mark ? found : { ...found, mark };
   const entry = needsNewKey(space, found) ? rekeyed(found, keyUnder(mark, notes), mark) : marked;
   if (entry !== found) await storeEntry(space, entry);

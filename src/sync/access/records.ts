@@ -34,7 +34,7 @@ export type PublicKey = string;
 export const accessKeyBytes = 16;
 const keyBytes = 32;
 
-/** `founder`: the access list's signer. `owner`: another admin, which released versions read as a writer. */
+/** `founder`: the access list's signer. `owner`: another admin. */
 const roles = ['founder', 'owner', 'writer'] as const;
 
 export interface Listed {
@@ -249,7 +249,7 @@ export function isSigned(curves: Curves, record: AccessRecord): boolean {
   return curves.verify(fromHex(record.link), entryMessage(batch.spaceId, signer), record.proof);
 }
 
-/** A record, or other signed bytes that travel with access lists. Released versions skip those. */
+/** A record, or other signed bytes that travel with access lists. */
 export interface Evidence {
   readonly batch: { readonly id: string; readonly bytes: Uint8Array };
 }

@@ -1,8 +1,8 @@
 /**
  * What a poll needs to find a date: the replies *if need be* and *no*, closing, and who is missing.
  *
- * A date poll is a poll with several choices whose answers have a time. *Yes* is an ordinary vote, so
- * older versions count it and can cast it. The other two replies are stored beside the ballots, and
+ * A date poll is a poll with several choices whose answers have a time. *Yes* is an ordinary vote.
+ * The other two replies are stored beside the ballots, and
  * a vote outranks them.
  */
 import { utf8 } from '../../base/bytes.ts';

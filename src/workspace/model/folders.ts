@@ -3,7 +3,7 @@
  *
  * Folders are nodes of a tree in the catalogue, so concurrent moves make no cycle. A document is not a node:
  * two devices would each create one for it. It names its folder in a register, so it is in exactly one
- * folder, and at the top if that folder is gone. Older versions show the flat list.
+ * folder, and at the top if that folder is gone.
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';

@@ -1,7 +1,7 @@
 /**
  * Who owns each device, and what that person is called now. Votes, assignments and bookings store
  * a device id and look the name up here, so a later name shows everywhere. The name stored beside
- * the id is for older versions, and for devices whose name is not known here.
+ * the id is for devices whose name is not known here.
  */
 import { isId, type DeviceId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';

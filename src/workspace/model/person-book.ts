@@ -1,7 +1,7 @@
 /**
  * Reads and writes the signed statements about which devices belong to one person
  * (`src/replica/raft-group/persons.ts`). They go into the catalogue (the document that lists a space's
- * contents), so no third device has to be online, and into the Raft group's store for released versions.
+ * contents), so no third device has to be online, and into the Raft group's store, which orders them.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';

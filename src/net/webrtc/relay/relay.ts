@@ -31,7 +31,7 @@ export class Relay {
       events.closed(reason);
     };
     const carrier = new RelayedCarrier(config, { ...events, closed }, command => {
-      // Not for an offer alone: an old page never answers it.
+      // Not for an offer alone: the peer may never answer it.
       if (command.type === 'open') this.#tunnels ??= this.#started();
       this.#tunnels?.obey({ peer, dial, ...command });
     });

@@ -59,8 +59,8 @@ const IMPORTS = {
   // Its frames run the app, and its page draws the app's panes.
   'playground': 'replica/peers/profile storage/indexeddb/profile-store services/bookings workspace/model ui app',
 
-  '/headless': 'clocks net sync storage replica services/vault space guests/members /scripts/(peer|with-npm)',
-  '/signaling-server': 'net/(signaling|stun|ice|node-webrtc/node-fetch) services/(mailbox|push|guest-links/keys) space/process/durable-files /headless /scripts/(start|coursework|mailboxes|with-npm)',
+  '/headless': 'clocks net sync storage replica services/vault space guests/members /scripts/(command-line|peer|with-npm)',
+  '/signaling-server': 'net/(signaling|stun|ice|node-webrtc/node-fetch) services/(mailbox|push|guest-links/keys) space/process/durable-files /headless /scripts/(command-line|start|coursework|mailboxes|with-npm)',
 };
 
 /** The folders of src/app. Each may import only those before it, and later ones lazily through chunks.ts. */

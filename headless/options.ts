@@ -1,36 +1,110 @@
 /** The command line of `peerloom-peer`, and links to spaces. */
 import { readFileSync } from 'node:fs';
+import { argsOfEnvironment, helpOf, isPort, readCommandLine, type Option } from '../scripts/command-line.mjs';
 import { decodeLinkFragment, type RestrictedLink, type SpaceLink } from '../src/base/space-keys.ts';
 import { signalingPath } from '../src/net/signaling.ts';
 import { serversOfLink } from '../src/net/webrtc/server-addresses.ts';
 import { decodeKeepFragment } from '../src/services/vault/link.ts';
-import { filesMaxHint, readFilesMax } from './size.ts';
+import { filesMaxForm, readFilesMax, readSize } from './size.ts';
+
+/** The arguments of a copy or a vault, as they were typed. */
+export interface Given {
+  link: string;
+  dataDir: string;
+  readonly signalingUrls: string[];
+  name?: string;
+  bytesMax?: number | undefined;
+  vitalsPort?: number;
+  file?: PeerOptions['file'];
+}
+type Options = Readonly<Record<string, Option<Given>>>;
+
+const link: Option<Given> = { takes: 'URL', set: (given, url) => (given.link = url) };
+const data: Option<Given> = { takes: 'DIR', set: (given, folder) => (given.dataDir = folder) };
+const signaling: Option<Given> = {
+  takes: 'URL',
+  help: `use this server instead of the link's own, such as wss://loom.example.org${signalingPath}; repeat it for more`,
+  accepts: url => URL.canParse(url) && /^wss?:$/.test(new URL(url).protocol),
+  needs: `an address such as wss://loom.example.org${signalingPath}`,
+  set: (given, url) => given.signalingUrls.push(url),
+};
+const vitals: Option<Given> = {
+  takes: 'PORT',
+  help: 'answer /healthz and /metrics on this port of 127.0.0.1',
+  accepts: isPort,
+  needs: 'a port from 0 to 65535',
+  set: (given, port) => (given.vitalsPort = Number(port)),
+};
+
+const copyOptions: Options = {
+  link: {
+    ...link,
+    help: "the link of the space; copy it from Share in the app. Or set PEERLOOM_LINK, which other users of this computer can't read",
+  },
+  data: {
+    ...data,
+    help: "the folder for its key and its copy; it's created if needed. Or set PEERLOOM_DATA",
+  },
+  name: {
+    takes: 'NAME',
+    help: 'the name that people see; "Always on" by default',
+    set: (given, name) => (given.name = name),
+  },
+  signaling,
+  moved: {
+    help: 'use it once, after you moved the folder here from another computer for good: the copy still helps to confirm bookings. Without it, a copied folder keeps everything but that',
+  },
+  'files-max': {
+    takes: 'SIZE',
+    help: "keep at most this much of the space's files, such as 500MB; 10GB by default",
+    accepts: size => readFilesMax(size) !== undefined,
+    needs: filesMaxForm,
+    set: (given, size) => (given.bytesMax = readFilesMax(size)),
+  },
+  vitals,
+  export: {
+    takes: 'FILE',
+    help: "write the copy to a file, sealed with the space's key, and stop. Attached files are not in it",
+    set: (given, path) => (given.file = { to: 'export', path }),
+  },
+  import: {
+    takes: 'FILE',
+    help: "add what's missing from such a file to the copy, and stop. Nothing is overwritten",
+    set: (given, path) => (given.file = { to: 'import', path }),
+  },
+  version: { help: 'print the version' },
+  help: {},
+};
+
+export const vaultOptions: Options = {
+  vault: {},
+  link,
+  data,
+  'vault-max': {
+    takes: 'SIZE',
+    help: 'keep at most this much, such as 500MB; 2GB by default',
+    accepts: readSize,
+    needs: 'a size such as 500MB or 2GB',
+    set: (given, size) => (given.bytesMax = readSize(size)),
+  },
+  signaling,
+  vitals,
+  version: {},
+  help: {},
+};
 
 export const usage = `peerloom-peer --link URL --data DIR [options]
 
 Keeps a copy of a space on this computer, always on. People who are never online together get each other's
 changes from it. Anyone who can read the link can read the space, so keep the link as safe as a key.
 
-  --link URL        the link of the space; copy it from Share in the app. Or set PEERLOOM_LINK, which other users
-                    of this computer can't read
-  --data DIR        the folder for its key and its copy; it's created if needed. Or set PEERLOOM_DATA
-  --name NAME       the name that people see; "Always on" by default
-  --signaling URL   use this server instead of the link's own, such as wss://loom.example.org/signal; repeat it for
-                    more
-  --moved           use it once, after you moved the folder here from another computer for good: the copy still
-                    helps to confirm bookings. Without it, a copied folder keeps everything but that
-  --files-max SIZE  keep at most this much of the space's files, such as 500MB; 10GB by default
-  --vitals PORT     answer /healthz and /metrics on this port of 127.0.0.1
-  --export FILE     write the copy to a file, sealed with the space's key, and stop. Attached files are not in it
-  --import FILE     add what's missing from such a file to the copy, and stop. Nothing is overwritten
-  --version         print the version
+${helpOf(copyOptions)}
 
 peerloom-peer --vault --link URL --data DIR [options]
 
 Keeps encrypted files of a space that it can't read. Take the keep link from Settings, Advanced, Vault; it counts the first time only.
 
-  --vault-max SIZE  keep at most this much, such as 500MB; 2GB by default
-  --signaling URL, --vitals PORT   as above`;
+${helpOf(vaultOptions)}`;
 
 /** The version in package.json, which lies one folder up from here, built or not. */
 export function version(): string {
@@ -56,10 +130,10 @@ export type ReadLink =
   | { readonly ok: false; readonly reason: string };
 
 /** A space's link, and the signaling servers at which people with that link connect. */
-export function readLink(link: string): ReadLink {
-  if (!URL.canParse(link))
+export function readLink(address: string): ReadLink {
+  if (!URL.canParse(address))
     return { ok: false, reason: 'Use the whole link, beginning with https:// or http://.' };
-  const url = new URL(link);
+  const url = new URL(address);
   if (decodeKeepFragment(url.hash.slice(1)) !== undefined)
     return {
       ok: false,
@@ -73,60 +147,36 @@ export function readLink(link: string): ReadLink {
   return { ...fragment, signalingUrls: serversOfLink(url) };
 }
 
-export type ReadOptions =
-  | { readonly ok: true; readonly value: PeerOptions }
+export type Read<Value> =
+  | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly reason: string }
   | { readonly ok: 'help' }
   | { readonly ok: 'version' };
+export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** `--name=value` becomes `--name`, `value`. */
-export const splitFlags = (args: readonly string[]): string[] =>
-  args.flatMap(arg => /^(--[a-z-]+)=(.*)$/s.exec(arg)?.slice(1) ?? [arg]);
-
-const flagsWithValue = /^--(?:link|data|name|vitals|export|import|signaling|files-max)$/;
-
-export function readOptions(
+/** `unknown`: the refusal of an argument that is no option. */
+export function readGiven(
+  options: Options,
   args: readonly string[],
-  env: Readonly<Record<string, string | undefined>>,
-): ReadOptions {
-  const refuse = (reason: string): ReadOptions => ({ ok: false, reason });
-  const signalingUrls: string[] = [];
-  let [link, dataDir, name, vitals] = [env.PEERLOOM_LINK ?? '', env.PEERLOOM_DATA ?? '', 'Always on', ''];
-  let file: PeerOptions['file'];
-  let moved = false;
-  let filesBytesMax: number | undefined;
-  const left = splitFlags(args);
-  for (let flag = left.shift(); flag !== undefined; flag = left.shift()) {
-    if (flag === '--help' || flag === '-h') return { ok: 'help' };
-    if (flag === '--version') return { ok: 'version' };
-    if (flag === '--moved') {
-      moved = true;
-      continue;
-    }
-    if (!flagsWithValue.test(flag)) return refuse(`"${flag}" is not an option. Usage:\n\n${usage}`);
-    const value = left.shift();
-    if (value === undefined || value.startsWith('--')) return refuse(`${flag} needs a value.`);
-    if (flag === '--link') link = value;
-    else if (flag === '--data') dataDir = value;
-    else if (flag === '--name') name = value;
-    else if (flag === '--vitals') vitals = value;
-    else if (flag === '--export' || flag === '--import')
-      file = { to: flag === '--export' ? 'export' : 'import', path: value };
-    else if (flag === '--signaling') signalingUrls.push(value);
-    else {
-      filesBytesMax = readFilesMax(value);
-      if (filesBytesMax === undefined) return refuse(filesMaxHint);
-    }
-  }
-  if (link === '' || dataDir === '') return refuse(`Give a link and a folder. Usage:\n\n${usage}`);
-  const space = readLink(link);
+  env: Environment,
+  unknown: (argument: string) => string,
+): Read<Given & { readonly moved: boolean }> {
+  const value: Given = { link: '', dataDir: '', signalingUrls: [] };
+  const read = readCommandLine(options, [...argsOfEnvironment({ link, data }, env), ...args], value, unknown);
+  if (!read.ok) return read;
+  if (read.given.has('help')) return { ok: 'help' };
+  if (read.given.has('version')) return { ok: 'version' };
+  return { ok: true, value: { ...value, moved: read.given.has('moved') } };
+}
+
+export function readOptions(args: readonly string[], env: Environment): Read<PeerOptions> {
+  const read = readGiven(copyOptions, args, env, flag => `"${flag}" is not an option. Usage:\n\n${usage}`);
+  if (read.ok !== true) return read;
+  const { dataDir, name = 'Always on', signalingUrls, moved, bytesMax, file, vitalsPort } = read.value;
+  if (read.value.link === '' || dataDir === '')
+    return { ok: false, reason: `Give a link and a folder. Usage:\n\n${usage}` };
+  const space = readLink(read.value.link);
   if (!space.ok) return space;
-  for (const url of signalingUrls) {
-    if (!URL.canParse(url) || !/^wss?:$/.test(new URL(url).protocol))
-      return refuse(`--signaling needs an address such as wss://loom.example.org${signalingPath}.`);
-  }
-  if (vitals !== '' && (!/^[0-9]{1,5}$/.test(vitals) || Number(vitals) > 65535))
-    return refuse('--vitals needs a port from 0 to 65535.');
   return {
     ok: true,
     value: {
@@ -136,9 +186,9 @@ export function readOptions(
       dataDir,
       name,
       ...(moved ? { moved } : {}),
-      ...(filesBytesMax === undefined ? {} : { filesBytesMax }),
+      ...(bytesMax === undefined ? {} : { filesBytesMax: bytesMax }),
       file,
-      vitalsPort: vitals === '' ? undefined : Number(vitals),
+      vitalsPort,
     },
   };
 }

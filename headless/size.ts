@@ -10,4 +10,5 @@ export function readSize(text: string): number | undefined {
 
 /** With 0, a copy stores no attached files. */
 export const readFilesMax = (text: string): number | undefined => (text === '0' ? 0 : readSize(text));
-export const filesMaxHint = '--files-max needs a size such as 500MB or 2GB, or 0.';
+export const filesMaxForm = 'a size such as 500MB or 2GB, or 0';
+export const filesMaxHint = `--files-max needs ${filesMaxForm}.`;

@@ -9,8 +9,8 @@ import { bytesIn } from '../src/services/vault/plan.ts';
 import type { Log } from './run-copy.ts';
 import type { VaultOptions } from './vault-options.ts';
 import { Vault, VaultRefused, type VaultEvent } from './vault.ts';
-import { metric, serveReports, type Reports } from './vitals.ts';
 import { protocolVersion } from '../src/base/protocol-version.ts';
+import { gauge, serveReports, type Reports } from './vitals.ts';
 import { errorMessage } from '../src/base/errors.ts';
 
 /** It reports that no server answers if two polls in a row find none: one that restarts is back sooner. */
@@ -115,17 +115,12 @@ function reportsOf(vault: Vault, options: VaultOptions): Reports {
   const metrics = (): string => {
     const { ok, signaling, files, bytes, bytesMax, ageSeconds } = health();
     return [
-      ...metric('well', 'gauge', '1 while files are taken, and none is damaged.', Number(ok)),
-      ...metric(
-        'signaling',
-        'gauge',
-        '1 while a signaling server is reached.',
-        Number(signaling === 'connected'),
-      ),
-      ...metric('vault_files', 'gauge', 'Files on the disk.', files),
-      ...metric('vault_bytes', 'gauge', 'Their size.', bytes),
-      ...metric('vault_bytes_max', 'gauge', 'The limit of their size.', bytesMax),
-      ...metric('vault_age_seconds', 'gauge', 'Since the newest came; NaN without one.', ageSeconds ?? NaN),
+      ...gauge('well', '1 while files are taken, and none is damaged.', Number(ok)),
+      ...gauge('signaling', '1 while a signaling server is reached.', Number(signaling === 'connected')),
+      ...gauge('vault_files', 'Files on the disk.', files),
+      ...gauge('vault_bytes', 'Their size.', bytes),
+      ...gauge('vault_bytes_max', 'The limit of their size.', bytesMax),
+      ...gauge('vault_age_seconds', 'Since the newest came; NaN without one.', ageSeconds ?? NaN),
       '',
     ].join('\n');
   };

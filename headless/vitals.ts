@@ -5,6 +5,7 @@
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import { once } from 'node:events';
 import process from 'node:process';
+import { metricLines } from '../src/base/prometheus.ts';
 import type { Service } from './service.ts';
 
 /** Enough for a monitor, and perhaps a person. */
@@ -79,37 +80,27 @@ function metricsOf(service: Service): string {
   const stored = [...replica.durableClock.values()].reduce((sum, count) => sum + count, 0);
   const refusals = [...replica.refusals.entries(), ...mesh.refusals.entries()];
   return [
-    ...metric('well', 'gauge', '1 while what comes is kept, and no copy takes its place.', ok ? 1 : 0),
-    ...metric('copied', 'gauge', '1 while a copy of the data folder is at work, too.', isCopied ? 1 : 0),
-    ...metric(
-      'signaling',
-      'gauge',
-      '1 while a signaling server is reached.',
-      signaling === 'connected' ? 1 : 0,
-    ),
-    ...metric('peers', 'gauge', 'Replicas that are connected.', connected),
-    ...metric('batches_kept', 'gauge', 'Batches on the disk.', stored),
-    ...metric('batches_unkept', 'gauge', 'Batches delivered that are not on the disk yet.', unkept),
-    ...metric('logs', 'gauge', 'Replicas whose logs are here.', replica.clock.size),
-    ...metric('stores_put_aside', 'gauge', 'Stores that could not be read.', peer.store.putAside),
-    ...metric('resident_memory_bytes', 'gauge', 'Memory of the process.', process.memoryUsage.rss()),
-    ...metric('uptime_seconds', 'gauge', 'Since the process began.', Math.floor(process.uptime())),
-    '# HELP peerloom_peer_refused_total What came and was refused or dropped.',
-    '# TYPE peerloom_peer_refused_total counter',
+    ...gauge('well', '1 while what comes is kept, and no copy takes its place.', ok ? 1 : 0),
+    ...gauge('copied', '1 while a copy of the data folder is at work, too.', isCopied ? 1 : 0),
+    ...gauge('signaling', '1 while a signaling server is reached.', signaling === 'connected' ? 1 : 0),
+    ...gauge('peers', 'Replicas that are connected.', connected),
+    ...gauge('batches_kept', 'Batches on the disk.', stored),
+    ...gauge('batches_unkept', 'Batches delivered that are not on the disk yet.', unkept),
+    ...gauge('logs', 'Replicas whose logs are here.', replica.clock.size),
+    ...gauge('stores_put_aside', 'Stores that could not be read.', peer.store.putAside),
+    ...gauge('resident_memory_bytes', 'Memory of the process.', process.memoryUsage.rss()),
+    ...gauge('uptime_seconds', 'Since the process began.', Math.floor(process.uptime())),
     // The reasons are fixed strings of this program.
-    ...refusals.map(
-      ([reason, count]) => `peerloom_peer_refused_total{reason="${escaped(reason)}"} ${String(count)}`,
-    ),
+    ...metricLines('peerloom_peer_refused_total', 'counter', 'What came and was refused or dropped.', {
+      label: 'reason',
+      values: refusals,
+    }),
     '',
   ].join('\n');
 }
 
-export function metric(name: string, type: 'gauge' | 'counter', help: string, value: number): string[] {
-  const full = `peerloom_peer_${name}`;
-  return [`# HELP ${full} ${help}`, `# TYPE ${full} ${type}`, `${full} ${String(value)}`];
-}
-
-const escaped = (value: string): string => value.replace(/["\\\n]/g, ' ');
+export const gauge = (name: string, help: string, value: number): string[] =>
+  metricLines(`peerloom_peer_${name}`, 'gauge', help, value);
 
 function send(response: ServerResponse, status: number, type: string, body: string): void {
   response.writeHead(status, {

@@ -2,8 +2,8 @@
  * Decides who is admitted: origins, caps in all and per address, and token buckets per address. The callers
  * count the refusals. It has no sockets, and its clock is injected.
  */
+import { TokenBuckets } from '../src/base/token-buckets.ts';
 import type { ServerLimits } from './limits/limits.mjs';
-import { TokenBuckets } from './limits/token-buckets.ts';
 
 /** How many of a kind there are, in all and per address. */
 export class Tally {

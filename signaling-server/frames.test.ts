@@ -1,11 +1,11 @@
 /** Frames of relayed links, on the real server. */
 import { afterEach, expect, test } from 'vitest';
 import { signalBytesMax } from '../src/base/limits.ts';
+import { TokenBucket } from '../src/base/token-buckets.ts';
 import { encodeClientMessage, type ServerMessage } from '../src/net/signaling.ts';
 import { FrameBuckets } from './limits/frame-buckets.ts';
 import { alice, bob, carol, Harness, topic, type Client } from './harness.ts';
 import { defaultLimits } from './limits/limits.mjs';
-import { TokenBucket } from './limits/token-buckets.ts';
 
 const harness = new Harness({ withoutStun: true });
 afterEach(() => harness.stop());

@@ -8,6 +8,7 @@ import { createServer } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { createSecureContext } from 'node:tls';
+import { argsOfEnvironment, helpOf, isPort, OptionError, readCommandLine } from '../scripts/command-line.mjs';
 import { defaultLimits } from './limits/limits.mjs';
 
 /**
@@ -46,88 +47,11 @@ const isPackage = !import.meta.url.endsWith('/options.mjs');
 export const command = isPackage ? 'peerloom' : 'npm start --';
 const plainCommand = isPackage ? 'peerloom' : 'npm start';
 
-export const usage = `${command} [options]
-
-Serves the Peerloom app, and helps browsers find each other.
-To test a node of a distributed systems course instead, see peerloom check --help.
-To list, block, back up or move mailboxes, see peerloom mailboxes --help.
-
-  --lan                   try it with phones on this network: makes a certificate, and offers small mailboxes
-  --port PORT             use another port than 8080 (or set PORT=9000)
-  --host ADDRESS          listen on this address only; 127.0.0.1 means this computer alone.
-                          With --lan, the address that phones use
-  --tls CERT KEY          serve https with these two PEM files, and load them again when they are renewed
-  --mailboxes DIR         offer mailboxes, in this folder: encrypted changes wait there for people who aren't
-                          online together. You can't read them. Each space switches its own on, in Share
-  --mailboxes postgres://USER:PASSWORD@HOST/DATABASE
-                          keep them in PostgreSQL instead, so that the server needs no disk
-  --no-mailboxes          offer no mailboxes. Without options, a clone offers small ones to this computer only
-  --push mailto:ADDRESS   experimental: notify members whose tabs are closed, through their browsers' push
-                          services, which get this address. It needs mailboxes
-  --notice URL            link to your legal notice from the guests' page and from Settings
-  --contact URL           the same for a page or a mailto: address at which people can report a link
-  --keep LINK             keep a copy of this space here, so that people get changes while nobody else is
-                          online; repeat it for more spaces. Anyone who can read the link can read the space
-  --data DIR              the folder for these copies and for --lan; .peerloom in your home folder by default
-  --files-max SIZE        keep at most this much of each space's attached files; 10GB by default
-  --origin ORIGIN         let pages of this origin use the server, such as https://loom.example.org;
-                          repeat it for more. By default only pages of the server's own host may
-  --trusted-hops N        there are N proxies of yours in front, which append to X-Forwarded-For
-  --no-stun               don't answer STUN requests on the UDP port of the same number
-  --no-relay              don't pass on encrypted changes between browsers that can't connect directly
-  --stun URL              tell browsers about another STUN server, stun:HOST:PORT; repeat it for more
-  --turn URL SECRETFILE   tell browsers about a TURN server, turn:HOST:PORT?transport=udp. The file holds the
-                          secret that both servers share; repeat it for more
-  --also ADDRESS          tell browsers about another Peerloom server, such as wss://loom.example.net or
-                          wss://example.net/loom. Start that one with --origin for this one; up to three
-  --static DIR            write the app into this folder, for any host of plain files, and stop. Its pages use
-                          the servers of --also; start those with --origin for that host
-  --nats URL              share rooms with other processes behind the same host name, through the NATS server
-                          at nats://HOST:PORT; repeat it for more servers of one NATS cluster
-  --old-assets DIR        during a rolling upgrade, also serve the earlier version's dist/assets, which is DIR
-  --no-y-webrtc           don't serve as a signaling server for y-webrtc apps
-  --limit NAME=NUMBER     change a limit, such as sockets=10000; repeat it for more
-  --version               print the version
-
-You can set each option in the environment instead: PEERLOOM_KEEP=LINK, PEERLOOM_TRUSTED_HOPS=1,
-PEERLOOM_NO_STUN=1, PEERLOOM_TLS='CERT KEY'. Separate several values with spaces. Other users of this computer
-can read a command line, but not its environment.`;
-
-/**
- * What a variable in the environment can hold: a value that may contain spaces, a flag, or that
- * many words each time the option is given.
- */
-const inEnvironment = {
-  host: 'value',
-  data: 'value',
-  'files-max': 'value',
-  static: 'value',
-  mailboxes: 'value',
-  'trusted-hops': 'value',
-  push: 'value',
-  notice: 'value',
-  contact: 'value',
-  'old-assets': 'value',
-  lan: 'flag',
-  'no-stun': 'flag',
-  'no-y-webrtc': 'flag',
-  'no-relay': 'flag',
-  'no-mailboxes': 'flag',
-  tls: 2,
-  turn: 2,
-  keep: 1,
-  origin: 1,
-  stun: 1,
-  also: 1,
-  nats: 1,
-  limit: 1,
-};
-
 /** How scripts/start.mjs names the folder of a plain `npm start`'s mailboxes to the server. */
 export const localMailboxesVariable = 'PEERLOOM_LOCAL_MAILBOXES';
 const localMailboxLimits = { mailboxMegabytes: 32, mailboxFileMegabytes: 5, mailboxMegabytesInAll: 128 };
 /** Every other option is a host's, or decides about mailboxes itself. */
-const plainOptions = ['--port', '--limit'];
+const plainOptions = ['port', 'limit'];
 
 const DEFAULT_PORT = 8080;
 
@@ -144,17 +68,209 @@ const ALSO =
 const STUN = /^stun:(?:[a-z0-9.-]+|\[[0-9a-f:.]+\])(?::[0-9]{1,5})?$/i;
 const TURN = /^turns?:(?:[a-z0-9.-]+|\[[0-9a-f:.]+\])(?::[0-9]{1,5})?(?:\?transport=(?:udp|tcp))?$/i;
 
-/** Turns the environment into arguments, as if they came from the command line. */
-function argsOf(env) {
-  return Object.entries(inEnvironment).flatMap(([name, form]) => {
-    const text = (env[`PEERLOOM_${name.toUpperCase().replaceAll('-', '_')}`] ?? '').trim();
-    if (text === '') return [];
-    if (form === 'value') return [`--${name}`, text];
-    if (form === 'flag') return text === '0' ? [] : [`--${name}`];
-    const words = text.split(/\s+/);
-    return words.flatMap((word, at) => (at % form === 0 ? [`--${name}`, word] : [word]));
-  });
-}
+const isWebAddress = url => URL.canParse(url) && /^https?:\/\/./.test(url);
+const setLink = (value, name, url) => (value.links = { ...value.links, [name]: new URL(url).href });
+
+/** @type {Readonly<Record<string, import('../scripts/command-line.mjs').Option<any>>>} */
+const options = {
+  lan: {
+    help: 'try it with phones on this network: makes a certificate, and offers small mailboxes',
+    set: value => (value.lan = true),
+  },
+  port: {
+    takes: 'PORT',
+    help: 'use another port than 8080 (or set PORT=9000)',
+    accepts: isPort,
+    needs: 'a number from 0 to 65535',
+    set: (value, port) => (value.port = Number(port)),
+  },
+  host: {
+    takes: 'ADDRESS',
+    help: 'listen on this address only; 127.0.0.1 means this computer alone. With --lan, the address that phones use',
+    accepts: host => HOST.test(host),
+    needs: 'an address or a name, such as 127.0.0.1',
+    set: (value, host) => (value.host = host),
+  },
+  tls: {
+    takes: 'CERT KEY',
+    help: 'serve https with these two PEM files, and load them again when they are renewed',
+    needs: 'two files: the certificate and its key, both PEM',
+    set(value, certFile, keyFile) {
+      const pair = readKeyPair(certFile, keyFile);
+      if (!pair.ok) throw new OptionError(pair.reason);
+      value.tls = pair.value;
+      value.tlsFiles = [certFile, keyFile];
+    },
+  },
+  mailboxes: {
+    takes: 'DIR',
+    help: "offer mailboxes, in this folder: encrypted changes wait there for people who aren't online together. You can't read them. Each space switches its own on, in Share. With postgres://USER:PASSWORD@HOST/DATABASE they are kept in PostgreSQL instead, so that the server needs no disk",
+    needs: 'a folder',
+    set(value, location) {
+      const problem = locationProblem(location);
+      if (problem !== undefined) throw new OptionError(`--mailboxes ${problem}`);
+      value.mailboxLocation = location;
+    },
+  },
+  'no-mailboxes': {
+    help: 'offer no mailboxes. Without options, a clone offers small ones to this computer only',
+    set: value => delete value.mailboxLocation,
+  },
+  push: {
+    takes: 'mailto:ADDRESS',
+    help: "experimental: notify members whose tabs are closed, through their browsers' push services, which get this address. It needs mailboxes",
+    accepts: contact => /^mailto:[^\s@]+@[^\s@]+$/.test(contact),
+    needs: 'your address, such as mailto:ana@example.org',
+    set: (value, contact) => (value.pushContact = contact),
+  },
+  notice: {
+    takes: 'URL',
+    help: "link to your legal notice from the guests' page and from Settings",
+    accepts: isWebAddress,
+    needs: 'an address such as https://example.org/legal',
+    set: (value, url) => setLink(value, 'notice', url),
+  },
+  contact: {
+    takes: 'URL',
+    help: 'the same for a page or a mailto: address at which people can report a link',
+    accepts: url => isWebAddress(url) || (URL.canParse(url) && /^mailto:.+@./.test(url)),
+    needs: 'an address such as mailto:abuse@example.org or https://example.org/legal',
+    set: (value, url) => setLink(value, 'contact', url),
+  },
+  keep: {
+    takes: 'LINK',
+    repeats: true,
+    help: 'keep a copy of this space here, so that people get changes while nobody else is online; repeat it for more spaces. Anyone who can read the link can read the space',
+    accepts: link => /^https?:\/\/[^#]+#./.test(link),
+    needs: 'the whole link of a space, as Share shows it',
+    set: (value, link) => value.keep.includes(link) || value.keep.push(link),
+  },
+  data: {
+    takes: 'DIR',
+    help: 'the folder for these copies and for --lan; .peerloom in your home folder by default',
+    needs: 'a folder',
+    set: (value, folder) => (value.dataDir = folder),
+  },
+  'files-max': {
+    takes: 'SIZE',
+    help: "keep at most this much of each space's attached files; 10GB by default",
+    needs: 'a size such as 500MB or 2GB, or 0',
+    set: (value, size) => (value.filesMax = size),
+  },
+  origin: {
+    takes: 'ORIGIN',
+    repeats: true,
+    help: "let pages of this origin use the server, such as https://loom.example.org; repeat it for more. By default only pages of the server's own host may",
+    accepts: origin => URL.canParse(origin) && new URL(origin).origin === origin,
+    needs: 'an origin as browsers send it, such as https://loom.example.org',
+    set: (value, origin) => value.origins.push(origin),
+  },
+  'trusted-hops': {
+    takes: 'N',
+    help: 'there are N proxies of yours in front, which append to X-Forwarded-For',
+    accepts: hops => /^[0-9]$/.test(hops),
+    needs: 'a number from 0 to 9',
+    set: (value, hops) => (value.trustedHops = Number(hops)),
+  },
+  'no-stun': {
+    help: "don't answer STUN requests on the UDP port of the same number",
+    set: value => (value.withoutStun = true),
+  },
+  'no-relay': {
+    help: "don't pass on encrypted changes between browsers that can't connect directly",
+    set: value => (value.withoutRelay = true),
+  },
+  stun: {
+    takes: 'URL',
+    repeats: true,
+    help: 'tell browsers about another STUN server, stun:HOST:PORT; repeat it for more',
+    accepts: url => STUN.test(url),
+    needs: 'stun:HOST:PORT',
+    set: (value, url) => value.stun.push(url),
+  },
+  turn: {
+    takes: 'URL SECRETFILE',
+    help: 'tell browsers about a TURN server, turn:HOST:PORT?transport=udp. The file holds the secret that both servers share; repeat it for more',
+    accepts: url => TURN.test(url),
+    needs: 'turn:HOST:PORT?transport=udp or such, and a file',
+    set(value, url, file) {
+      const secret = readSecret(file);
+      if (secret === undefined)
+        throw new OptionError(`--turn: ${file || 'no file'} holds no secret of one line.`);
+      value.turn.push({ url, secret });
+    },
+  },
+  also: {
+    takes: 'ADDRESS',
+    repeats: true,
+    help: 'tell browsers about another Peerloom server, such as wss://loom.example.net or wss://example.net/loom. Start that one with --origin for this one; up to three',
+    accepts: address => ALSO.test(address) && URL.canParse(address) && !address.endsWith('/signal'),
+    needs: 'an address such as wss://loom.example.net',
+    set(value, address) {
+      if (value.also.push(address) > alsoMax)
+        throw new OptionError(`You can use --also ${alsoMax} times at most.`);
+    },
+  },
+  static: {
+    takes: 'DIR',
+    help: 'write the app into this folder, for any host of plain files, and stop. Its pages use the servers of --also; start those with --origin for that host',
+    needs: 'a folder',
+    set: (value, folder) => (value.staticDir = folder),
+  },
+  nats: {
+    takes: 'URL',
+    repeats: true,
+    help: 'share rooms with other processes behind the same host name, through the NATS server at nats://HOST:PORT; repeat it for more servers of one NATS cluster',
+    accepts: isNatsUrl,
+    needs: 'nats://HOST:PORT, or tls://USER:PASSWORD@HOST:PORT or such',
+    set: (value, url) => (value.nats = [...(value.nats ?? []), url]),
+  },
+  'old-assets': {
+    takes: 'DIR',
+    help: "during a rolling upgrade, also serve the earlier version's dist/assets, which is DIR",
+    needs: 'the folder dist/assets of an earlier version',
+    set(value, folder) {
+      if (!isFolder(folder))
+        throw new OptionError(
+          `--old-assets needs the folder dist/assets of an earlier version, not "${folder}".`,
+        );
+      value.oldAssetsDir = folder;
+    },
+  },
+  'no-y-webrtc': {
+    help: "don't serve as a signaling server for y-webrtc apps",
+    set: value => (value.withoutYWebrtc = true),
+  },
+  limit: {
+    takes: 'NAME=NUMBER',
+    repeats: true,
+    help: 'change a limit, such as sockets=10000; repeat it for more',
+    accepts: limit => Object.hasOwn(defaultLimits, /^(\w+)=[1-9][0-9]{0,8}$/.exec(limit)?.[1] ?? ''),
+    needs: `NAME=NUMBER; the names are ${Object.keys(defaultLimits).join(', ')}`,
+    set(value, limit) {
+      const [name, number] = limit.split('=');
+      value.limits[name] = Number(number);
+    },
+  },
+  version: { help: 'print the version', set: value => (value.version = true) },
+  help: { set: value => (value.help = true) },
+};
+/** The port's variable is PORT, as hosts set it. */
+const inEnvironment = Object.fromEntries(
+  Object.entries(options).filter(([name]) => !['port', 'version', 'help'].includes(name)),
+);
+
+export const usage = `${command} [options]
+
+Serves the Peerloom app, and helps browsers find each other.
+To test a node of a distributed systems course instead, see peerloom check --help.
+To list, block, back up or move mailboxes, see peerloom mailboxes --help.
+
+${helpOf(options)}
+
+You can set each option in the environment instead: PEERLOOM_KEEP=LINK, PEERLOOM_TRUSTED_HOPS=1,
+PEERLOOM_NO_STUN=1, PEERLOOM_TLS='CERT KEY'. Separate several values with spaces. Other users of this computer
+can read a command line, but not its environment.`;
 
 /**
  * Reads both. The command line comes last, and so wins.
@@ -180,124 +296,10 @@ export function readOptions(args, env) {
     dataDir: join(homedir(), '.peerloom'),
   };
 
-  const left = [...argsOf(env), ...args.flatMap(arg => /^(--[a-z-]+)=(.*)$/s.exec(arg)?.slice(1) ?? [arg])];
-  let isPlain = true;
-  let refusesMailboxes = false;
-  for (let flag = left.shift(); flag !== undefined; flag = left.shift()) {
-    isPlain &&= plainOptions.includes(flag);
-    if (flag === '--port') {
-      const port = left.shift() ?? '';
-      if (!isPort(port)) return refuse('--port needs a number from 0 to 65535.');
-      value.port = Number(port);
-    } else if (flag === '--keep') {
-      const link = left.shift() ?? '';
-      if (!/^https?:\/\/[^#]+#./.test(link))
-        return refuse('--keep needs the whole link of a space, as Share shows it.');
-      if (!value.keep.includes(link)) value.keep.push(link);
-    } else if (flag === '--data') {
-      const dataDir = left.shift() ?? '';
-      if (dataDir === '' || dataDir.startsWith('--')) return refuse('--data needs a folder.');
-      value.dataDir = dataDir;
-    } else if (flag === '--files-max') {
-      value.filesMax = left.shift() ?? '';
-    } else if (flag === '--mailboxes') {
-      const location = left.shift() ?? '';
-      const problem = locationProblem(location);
-      if (problem !== undefined) return refuse(`--mailboxes ${problem}`);
-      value.mailboxLocation = location;
-    } else if (flag === '--no-mailboxes') {
-      delete value.mailboxLocation;
-      refusesMailboxes = true;
-    } else if (flag === '--static') {
-      const folder = left.shift() ?? '';
-      if (folder === '' || folder.startsWith('--')) return refuse('--static needs a folder.');
-      value.staticDir = folder;
-    } else if (flag === '--host') {
-      const host = left.shift();
-      if (host === undefined || !HOST.test(host))
-        return refuse('--host needs an address or a name, such as 127.0.0.1.');
-      value.host = host;
-    } else if (flag === '--tls') {
-      const [certFile, keyFile] = [left.shift(), left.shift()];
-      if (
-        certFile === undefined ||
-        keyFile === undefined ||
-        certFile.startsWith('--') ||
-        keyFile.startsWith('--')
-      )
-        return refuse('--tls needs two files: the certificate and its key, both PEM.');
-      const pair = readKeyPair(certFile, keyFile);
-      if (!pair.ok) return pair;
-      value.tls = pair.value;
-      value.tlsFiles = [certFile, keyFile];
-    } else if (flag === '--push') {
-      value.pushContact = left.shift() ?? '';
-      if (!/^mailto:[^\s@]+@[^\s@]+$/.test(value.pushContact))
-        return refuse('--push needs your address, such as mailto:ana@example.org.');
-    } else if (flag === '--notice' || flag === '--contact') {
-      const url = left.shift() ?? '';
-      const isContact = flag === '--contact';
-      if (!URL.canParse(url) || !(isContact ? /^(?:https?:\/\/|mailto:.+@)./ : /^https?:\/\/./).test(url))
-        return refuse(
-          `${flag} needs an address such as ${isContact ? 'mailto:abuse@example.org or ' : ''}https://example.org/legal.`,
-        );
-      value.links = { ...value.links, [flag.slice(2)]: new URL(url).href };
-    } else if (flag === '--old-assets') {
-      value.oldAssetsDir = left.shift() ?? '';
-      if (!isFolder(value.oldAssetsDir))
-        return refuse(
-          `--old-assets needs the folder dist/assets of an earlier version, not "${value.oldAssetsDir}".`,
-        );
-    } else if (flag === '--lan') {
-      value.lan = true;
-    } else if (flag === '--origin') {
-      const origin = left.shift() ?? '';
-      if (!URL.canParse(origin) || new URL(origin).origin !== origin)
-        return refuse('--origin needs an origin as browsers send it, such as https://loom.example.org.');
-      value.origins.push(origin);
-    } else if (flag === '--trusted-hops') {
-      const hops = left.shift() ?? '';
-      if (!/^[0-9]$/.test(hops)) return refuse('--trusted-hops needs a number from 0 to 9.');
-      value.trustedHops = Number(hops);
-    } else if (flag === '--no-stun') {
-      value.withoutStun = true;
-    } else if (flag === '--no-y-webrtc') {
-      value.withoutYWebrtc = true;
-    } else if (flag === '--no-relay') {
-      value.withoutRelay = true;
-    } else if (flag === '--stun') {
-      const url = left.shift() ?? '';
-      if (!STUN.test(url)) return refuse('--stun needs stun:HOST:PORT.');
-      value.stun.push(url);
-    } else if (flag === '--turn') {
-      const [url = '', file = ''] = [left.shift(), left.shift()];
-      if (!TURN.test(url)) return refuse('--turn needs turn:HOST:PORT?transport=udp or such, and a file.');
-      const secret = readSecret(file);
-      if (secret === undefined) return refuse(`--turn: ${file || 'no file'} holds no secret of one line.`);
-      value.turn.push({ url, secret });
-    } else if (flag === '--also') {
-      const address = left.shift() ?? '';
-      if (!ALSO.test(address) || !URL.canParse(address) || address.endsWith('/signal'))
-        return refuse('--also needs an address such as wss://loom.example.net.');
-      if (value.also.push(address) > alsoMax) return refuse(`You can use --also ${alsoMax} times at most.`);
-    } else if (flag === '--nats') {
-      const url = left.shift() ?? '';
-      if (!isNatsUrl(url))
-        return refuse('--nats needs nats://HOST:PORT, or tls://USER:PASSWORD@HOST:PORT or such.');
-      (value.nats ??= []).push(url);
-    } else if (flag === '--limit') {
-      const [name = '', number = ''] = (left.shift() ?? '').split('=', 2);
-      if (!Object.hasOwn(defaultLimits, name) || !/^[1-9][0-9]{0,8}$/.test(number))
-        return refuse(`--limit needs NAME=NUMBER; the names are ${Object.keys(defaultLimits).join(', ')}.`);
-      value.limits[name] = Number(number);
-    } else if (flag === '--help' || flag === '-h') {
-      value.help = true;
-    } else if (flag === '--version') {
-      value.version = true;
-    } else {
-      return refuse(`"${flag}" is not an option. Usage:\n\n${usage}`);
-    }
-  }
+  const all = [...argsOfEnvironment(inEnvironment, env), ...args];
+  const read = readCommandLine(options, all, value, flag => `"${flag}" is not an option. Usage:\n\n${usage}`);
+  if (!read.ok) return read;
+  const isPlain = [...read.given].every(name => plainOptions.includes(name));
   if (value.staticDir !== undefined && value.also.length === 0)
     return refuse('--static needs a server at which its pages meet: --also wss://loom.example.net.');
   if (isPlain && env[localMailboxesVariable]) {
@@ -305,7 +307,7 @@ export function readOptions(args, env) {
     value.areMailboxesLocal = true;
     value.limits = { ...localMailboxLimits, ...value.limits };
   }
-  if (value.lan && value.mailboxLocation === undefined && !refusesMailboxes) {
+  if (value.lan && value.mailboxLocation === undefined && !read.given.has('no-mailboxes')) {
     // In a clone they are those of a plain start, so that its guest links stay.
     value.mailboxLocation = env[localMailboxesVariable] || join(value.dataDir, 'mailboxes');
     value.limits = { ...localMailboxLimits, ...value.limits };
@@ -362,7 +364,6 @@ function isNatsUrl(text) {
 
 const refuse = reason => ({ ok: false, reason });
 const isFolder = path => existsSync(path) && statSync(path).isDirectory();
-const isPort = text => /^[0-9]{1,5}$/.test(text) && Number(text) <= 65535;
 
 /**
  * The version in package.json, which lies one folder up from here, built or not.

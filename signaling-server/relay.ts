@@ -7,6 +7,7 @@
 import type { RawData, WebSocket } from 'ws';
 import { assertNever } from '../src/base/assert.ts';
 import { retryAfterMsMax } from '../src/base/limits.ts';
+import { TokenBucket } from '../src/base/token-buckets.ts';
 import {
   decodeClientMessage,
   encodeServerMessage,
@@ -20,7 +21,6 @@ import type { FrameBuckets } from './limits/frame-buckets.ts';
 import { iceRenewMs, type IceServers } from './ice-servers.ts';
 import type { ServerLimits } from './limits/limits.mjs';
 import type { Member, Rooms, Occupant } from './rooms.ts';
-import { TokenBucket } from './limits/token-buckets.ts';
 import { obeyTopicMessage } from './y-webrtc/client.ts';
 import { decodeTopicMessage } from './y-webrtc/messages.ts';
 import type { Topics } from './y-webrtc/topics.ts';

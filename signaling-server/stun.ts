@@ -6,11 +6,11 @@
  */
 import { createSocket, type Socket } from 'node:dgram';
 import type { AddressInfo } from 'node:net';
+import { TokenBuckets } from '../src/base/token-buckets.ts';
 import { answerBinding } from '../src/net/stun.ts';
 import { addressBytes, addressKey } from './limits/addresses.ts';
 import type { Metrics } from './limits/metrics.ts';
 import type { ServerLimits } from './limits/limits.mjs';
-import { TokenBuckets } from './limits/token-buckets.ts';
 
 export interface StunOptions {
   /** Where HTTP listens, so that both have the same address. */

@@ -4,7 +4,7 @@
  */
 import { FrameBuckets, frameBytesMin } from '../../signaling-server/limits/frame-buckets.ts';
 import type { ServerLimits } from '../../signaling-server/limits/limits.mjs';
-import { TokenBucket } from '../../signaling-server/limits/token-buckets.ts';
+import { TokenBucket } from '../../src/base/token-buckets.ts';
 import { encodeReceipt, Receipts, relayedReceiptBytesMin } from '../../src/net/receipts.ts';
 import { encodeClientMessage } from '../../src/net/signaling.ts';
 import { encryptedLengthOf } from '../../src/net/webrtc/relay/records.ts';

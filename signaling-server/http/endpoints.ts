@@ -1,7 +1,8 @@
 /** The server's liveness, readiness and metrics endpoints. */
 import type { ServerResponse } from 'node:http';
 import process from 'node:process';
-import { metric, type Metrics } from '../limits/metrics.ts';
+import { metricLines } from '../../src/base/prometheus.ts';
+import { type Metrics } from '../limits/metrics.ts';
 
 export interface MailboxHealth {
   /** The system's or the database's code, if the store cannot be written. */
@@ -58,7 +59,7 @@ function metricsOf({
   metrics,
 }: Vitals): string {
   const gauge = (name: string, help: string, value: number): Iterable<string> =>
-    metric(name, 'gauge', help, [['', value]]);
+    metricLines(`peerloom_signaling_${name}`, 'gauge', help, value);
   const lines = [
     ...gauge('sockets', 'WebSockets that are open.', sockets),
     ...gauge('rooms', 'Rooms with somebody in them.', rooms),

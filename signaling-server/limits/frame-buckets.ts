@@ -10,8 +10,8 @@
  *
  * Pure and synchronous: the clock is injected.
  */
+import { TokenBucket, TokenBuckets, type Rate } from '../../src/base/token-buckets.ts';
 import type { ServerLimits } from './limits.mjs';
-import { TokenBucket, TokenBuckets, type Rate } from './token-buckets.ts';
 
 /** What the shortest frame costs: to parse it and pass it on is not free. */
 export const frameBytesMin = 256;

@@ -4,6 +4,8 @@
  * fixed strings of this program, never a topic, a peer or an address. The number of details is limited, in
  * case one ever is something else.
  */
+import { metricLines } from '../../src/base/prometheus.ts';
+
 /** Each counter with its HELP line. A counter with `by` has a label of that name. */
 const families = {
   joined: { help: 'Sockets that joined a room.' },
@@ -75,32 +77,11 @@ export class Metrics {
     for (const family of Object.keys(families) as Family[]) {
       if (family.startsWith('nats') && !withNats) continue;
       const { help, by }: { readonly help: string; readonly by?: string } = families[family];
-      const details = this.#families.get(family);
-      const samples = [...(details ?? (by === undefined ? [['', 0] as const] : []))];
-      yield* metric(`${snakeCase(family)}_total`, 'counter', help, samples, by);
+      const samples =
+        by === undefined ? this.get(family) : { label: by, values: this.#families.get(family) ?? [] };
+      yield* metricLines(`peerloom_signaling_${snakeCase(family)}_total`, 'counter', help, samples);
     }
   }
-}
-
-/** One metric in the text format: HELP, TYPE, and its samples by label value. */
-export function* metric(
-  name: string,
-  type: 'counter' | 'gauge',
-  help: string,
-  samples: readonly (readonly [detail: string, value: number])[],
-  label?: string,
-): Generator<string> {
-  yield `# HELP peerloom_signaling_${name} ${help}`;
-  yield `# TYPE peerloom_signaling_${name} ${type}`;
-  for (const [detail, value] of samples) {
-    const labels = label === undefined ? '' : `{${label}="${escaped(detail)}"}`;
-    yield `peerloom_signaling_${name}${labels} ${value}`;
-  }
-}
-
-/** Label values may hold anything; these three characters would end or break them. */
-function escaped(value: string): string {
-  return value.replace(/[\\"\n]/g, found => (found === '\n' ? String.raw`\n` : `\\${found}`));
 }
 
 const snakeCase = (name: string): string => name.replace(/[A-Z]/g, letter => `_${letter.toLowerCase()}`);

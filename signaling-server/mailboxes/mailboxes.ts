@@ -7,6 +7,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fromHex } from '../../src/base/bytes.ts';
 import { protocolVersion } from '../../src/base/protocol-version.ts';
+import { TokenBuckets } from '../../src/base/token-buckets.ts';
 import { isWeakKey } from '../../src/base/weak-keys.ts';
 import { admit, pageOf } from '../../src/services/mailbox/admission.ts';
 import { mailboxNameOf, mayPut } from '../../src/services/mailbox/keys.ts';
@@ -28,7 +29,6 @@ import {
 } from '../../src/services/mailbox/messages.ts';
 import type { MailboxHost, MailboxParts, StoreMarkers, StoreSettings } from '../server.ts';
 import { throttledLog, type Log } from '../limits/throttled-log.ts';
-import { TokenBuckets } from '../limits/token-buckets.ts';
 import { openStore } from './location.ts';
 import { DatabaseFailure, hashing, type Choose, type Decide, type MailboxStore } from './store.ts';
 import { deltaOf, digestOf } from '../../src/services/mailbox/list-delta.ts';

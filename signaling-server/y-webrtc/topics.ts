@@ -3,9 +3,9 @@
  * separate and are counted separately: neither kind of client can reach the other, or use up its
  * rooms. It has no sockets, so that tests can use it as it is.
  */
+import { TokenBuckets } from '../../src/base/token-buckets.ts';
 import { Tally } from '../admission.ts';
 import type { ServerLimits } from '../limits/limits.mjs';
-import { TokenBuckets } from '../limits/token-buckets.ts';
 import { encodePublication, type Publication } from './messages.ts';
 
 /** One socket as the topics see it. */

@@ -3,6 +3,7 @@
  * same events. If nobody subscribes, no event is built.
  */
 import type { BatchId, ReplicaId } from './ids.ts';
+import { Listeners } from './listeners.ts';
 
 export type TraceEvent =
   | {
@@ -80,7 +81,7 @@ export interface Traced {
 export class TraceRing {
   readonly #events: Traced[] = [];
   readonly #capacity: number;
-  #subscribers = new Set<(traced: Traced) => void>();
+  #subscribers = new Listeners<[traced: Traced]>();
 
   constructor(capacity = 2048) {
     this.#capacity = capacity;
@@ -91,7 +92,7 @@ export class TraceRing {
     this.#events.push(traced);
     if (this.#events.length > 2 * this.#capacity)
       this.#events.splice(0, this.#events.length - this.#capacity);
-    for (const notify of this.#subscribers) notify(traced);
+    this.#subscribers.notify(traced);
   }
 
   events(): readonly Traced[] {
@@ -99,8 +100,7 @@ export class TraceRing {
   }
 
   subscribe(notify: (traced: Traced) => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
 }
 

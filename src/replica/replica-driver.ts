@@ -11,6 +11,7 @@
  */
 import { assert } from '../base/assert.ts';
 import type { DocumentId } from '../base/ids.ts';
+import { Listeners } from '../base/listeners.ts';
 import type { Clock } from '../base/ports.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { TextChange } from '../crdt/text/messages.ts';
@@ -106,7 +107,7 @@ export interface ReplicaPorts {
 export class ReplicaDriver {
   #replica: Replica;
   readonly #ports: ReplicaPorts;
-  readonly #subscribers = new Set<() => void>();
+  readonly #subscribers = new Listeners();
   #wakeAtMs = Infinity;
   #closed = false;
 
@@ -137,13 +138,12 @@ export class ReplicaDriver {
   run(effects: readonly Effect[]): void {
     for (const effect of effects) this.#do(effect);
     this.#schedule();
-    for (const notify of this.#subscribers) notify();
+    this.#subscribers.notify();
   }
 
   /** Calls `notify` after each step or call, and on closing. Returns a function that stops this. */
   subscribe(notify: () => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
 
   /** For protocols beside the replica that sign with the device key. */
@@ -164,7 +164,7 @@ export class ReplicaDriver {
   /** Ignores answers that are still to come. */
   close(): void {
     this.#closed = true;
-    for (const notify of this.#subscribers) notify();
+    this.#subscribers.notify();
   }
 
   // ── What is done to the replica, each as it is described there ────────────────────────────────────────────

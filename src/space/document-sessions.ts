@@ -4,6 +4,7 @@
  * the library's documents all use them.
  */
 import type { DocumentId, ReplicaId } from '../base/ids.ts';
+import { Listeners } from '../base/listeners.ts';
 import type { Clock } from '../base/ports.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { DocumentChange } from '../crdt/document/messages.ts';
@@ -26,19 +27,6 @@ export type Changed =
   | { readonly type: 'values'; readonly local: boolean; readonly changes: readonly DocumentChange[] };
 type Reader = (documentId: DocumentId, changed: Changed) => void;
 
-/** The listeners for changes of one document. */
-class Listeners<Change> {
-  readonly #listeners = new Set<Notify<Change>>();
-
-  subscribe(notify: Notify<Change>): () => void {
-    this.#listeners.add(notify);
-    return () => this.#listeners.delete(notify);
-  }
-  notify(changes: readonly Change[], author: Profile | undefined): void {
-    for (const notify of this.#listeners) notify(changes, author);
-  }
-}
-
 const shifted = (changes: readonly TextChange[], by: number): TextChange[] =>
   changes.map(change => ({ ...change, from: by + change.from, to: by + change.to }));
 
@@ -59,7 +47,7 @@ export interface Cursor {
 export class TextSession {
   readonly documentId: DocumentId;
   readonly #documents: SpaceDocuments;
-  readonly #listeners = new Listeners<TextChange>();
+  readonly #listeners = new Listeners<Parameters<Notify<TextChange>>>();
   /** The selections that `cursors` last found in the text. */
   #selections = new Map<ReplicaId, Selection>();
 
@@ -210,7 +198,7 @@ export class TextSession {
 export class ValuesSession {
   readonly documentId: DocumentId;
   readonly #documents: SpaceDocuments;
-  readonly #listeners = new Listeners<DocumentChange>();
+  readonly #listeners = new Listeners<Parameters<Notify<DocumentChange>>>();
 
   constructor(documents: SpaceDocuments, documentId: DocumentId) {
     this.documentId = documentId;
@@ -246,8 +234,8 @@ export class SpaceDocuments {
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   readonly #texts = new Map<DocumentId, TextSession>();
   readonly #values = new Map<DocumentId, ValuesSession>();
-  readonly #cursorReaders = new Set<() => void>();
-  readonly #readers = new Set<Reader>();
+  readonly #cursorReaders = new Listeners();
+  readonly #readers = new Listeners<Parameters<Reader>>();
   #seams: Seams;
 
   constructor(driver: ReplicaDriver, clock: Pick<Clock, 'monotonicMs'>) {
@@ -269,19 +257,17 @@ export class SpaceDocuments {
 
   /** Called for every change of any document, no matter who made it. */
   subscribe(notify: Reader): () => void {
-    this.#readers.add(notify);
-    return () => this.#readers.delete(notify);
+    return this.#readers.subscribe(notify);
   }
   changed(documentId: DocumentId, changed: Changed): void {
-    for (const notify of this.#readers) notify(documentId, changed);
+    this.#readers.notify(documentId, changed);
   }
 
   subscribeCursors(notify: () => void): () => void {
-    this.#cursorReaders.add(notify);
-    return () => this.#cursorReaders.delete(notify);
+    return this.#cursorReaders.subscribe(notify);
   }
   #cursorsMoved(): void {
-    for (const notify of this.#cursorReaders) notify();
+    this.#cursorReaders.notify();
   }
 
   // ── As a service of the runtime ───────────────────────────────────────────────────────────────────────────

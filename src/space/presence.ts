@@ -4,6 +4,7 @@
  */
 import { checkType } from '../base/arguments.ts';
 import type { ReplicaId } from '../base/ids.ts';
+import { Listeners } from '../base/listeners.ts';
 import { storable, immutable, type Storable, type Value } from '../crdt/value.ts';
 import { cleanName, type Profile } from '../replica/peers/profile.ts';
 import { isolated } from './edits.ts';
@@ -39,7 +40,7 @@ export class Presence {
   readonly [Symbol.toStringTag] = 'Presence';
   readonly #runtime: SpaceRuntime;
   readonly #onName: (name: string) => void;
-  readonly #readers = new Set<() => void>();
+  readonly #readers = new Listeners();
   readonly #transient: Transient;
   #state: Value | undefined;
   /** Who was there at the last `poll`. */
@@ -111,8 +112,7 @@ export class Presence {
 
   /** Calls `notify` when presence changes. Returns a function that unsubscribes. */
   subscribe(notify: () => void): () => void {
-    this.#readers.add(notify);
-    return () => this.#readers.delete(notify);
+    return this.#readers.subscribe(notify);
   }
   /**
    * Members that are reached through others come and go without an effect.
@@ -129,6 +129,6 @@ export class Presence {
    * @internal
    */
   changed(): void {
-    for (const notify of this.#readers) isolated(notify);
+    isolated(() => this.#readers.notify());
   }
 }

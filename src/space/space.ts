@@ -3,6 +3,7 @@
  * under its runtime differs.
  */
 import { firstPageIdOf, catalogueIdOf, type DocumentId } from '../base/ids.ts';
+import { Listeners } from '../base/listeners.ts';
 import { documentEngine } from '../replica/documents/document-engine.ts';
 import { nobleCrypto } from '../base/crypto.ts';
 import { afterRead, missingFrom, newSession } from '../sync/session-token.ts';
@@ -76,12 +77,12 @@ export class Space {
   readonly #named = new Map<string, SpaceDocument>();
   /** Each with the status that it was last given: they subscribe at different times. */
   readonly #watchers = new Map<(status: SpaceStatus) => void, SpaceStatus>();
-  readonly #closers = new Set<() => void>();
+  readonly #closers = new Listeners();
   /**
    * Each hands over edits that a binding has gathered.
    * @internal
    */
-  readonly flushers = new Set<() => void>();
+  readonly flushers = new Listeners();
   #connection: StoreConnection | undefined;
   #store: Store | undefined;
   #mailbox: MailboxService | undefined;
@@ -380,11 +381,10 @@ export class Space {
    * @internal
    */
   beforeClose(finish: () => void): () => void {
-    this.#closers.add(finish);
-    return () => this.#closers.delete(finish);
+    return this.#closers.subscribe(finish);
   }
   async #close(): Promise<void> {
-    for (const finish of [...this.#closers]) isolated(finish);
+    isolated(() => this.#closers.notify());
     this.transient.close();
     this.#edits.close();
     this.#connection?.end('closed');

@@ -139,7 +139,7 @@ export class TestNetwork {
   async sync(...spaces: readonly Space[]): Promise<void> {
     if (spaces.length < 2)
       warnOnce('network.sync() waits for nothing unless you name the spaces, as in sync(ana, bo).');
-    for (const { flushers } of spaces) for (const flush of flushers) flush();
+    for (const { flushers } of spaces) flushers.notify();
     const tokens = await Promise.all(spaces.map(space => space.token()));
     await Promise.all(spaces.flatMap(space => tokens.map(token => space.reach(token))));
   }

@@ -1,4 +1,5 @@
 /** Promises that wait for a condition on a replica, with or without a deadline. */
+import { Listeners } from '../base/listeners.ts';
 import type { ReplicaDriver } from '../replica/replica-driver.ts';
 
 export type Watched = Pick<ReplicaDriver, 'subscribe' | 'isClosed'>;
@@ -48,12 +49,12 @@ export function endsWithin({ after }: Timers, ms: number, work: Promise<unknown>
 
 /** Notifies once after a burst of steps, and at once on closing. Many waits then cost one check each, not one a step. */
 export function coalesced(driver: Watched, { after }: Timers): Watched {
-  const subscribers = new Set<() => void>();
+  const subscribers = new Listeners();
   let cancel: (() => void) | undefined;
   const flush = (): void => {
     cancel?.();
     cancel = undefined;
-    for (const notify of subscribers) notify();
+    subscribers.notify();
   };
   driver.subscribe(() => {
     if (driver.isClosed) flush();
@@ -61,8 +62,7 @@ export function coalesced(driver: Watched, { after }: Timers): Watched {
   });
   return {
     subscribe: notify => {
-      subscribers.add(notify);
-      return () => subscribers.delete(notify);
+      return subscribers.subscribe(notify);
     },
     get isClosed() {
       return driver.isClosed;

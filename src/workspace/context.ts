@@ -5,6 +5,7 @@
  * Texts and errors such as `SpaceClosed` therefore come from the space, and are never constructed here.
  */
 import { catalogueIdOf, firstPageIdOf, type DocumentId } from '../base/ids.ts';
+import { Listeners } from '../base/listeners.ts';
 import { KnownDecisions } from '../services/bookings/known-decisions.ts';
 import { DecidedRequests } from '../services/bookings/decided-requests.ts';
 import { DecisionRecord } from '../replica/raft-group/decision-record.ts';
@@ -30,7 +31,7 @@ export class WorkspaceContext {
   readonly steps: Watched;
   readonly #people: SignedDirectory;
   /** Called for changes outside documents: of names, of persons and of the Raft group's state. */
-  readonly #watchers = new Set<() => void>();
+  readonly #watchers = new Listeners();
   #reportedDirectory = new Directory();
   #isStale = false;
 
@@ -102,9 +103,9 @@ export class WorkspaceContext {
       id => id === this.catalogue.documentId || isFor(id),
       check,
     );
-    this.#watchers.add(check);
+    const unwatch = this.#watchers.subscribe(check);
     return () => {
-      this.#watchers.delete(check);
+      unwatch();
       unsubscribe();
     };
   }
@@ -116,6 +117,6 @@ export class WorkspaceContext {
     if (!this.#isStale && directory.equals(this.#reportedDirectory)) return;
     this.#isStale = false;
     this.#reportedDirectory = directory;
-    for (const check of this.#watchers) isolated(check);
+    isolated(() => this.#watchers.notify());
   }
 }

@@ -1,6 +1,7 @@
 /** For a device that has lost write access: shows and exports its text that never reached the others. */
 import { LitElement, css, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
+import { shorten } from '../../base/shorten.ts';
 import { showModal } from '../../ui/back.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
@@ -58,9 +59,8 @@ export class WsUnshared extends LitElement {
   }
 
   override render(): TemplateResult | typeof nothing {
-    const letters = Array.from(this.documents[0]?.passages[0]?.slice(0, 4 * excerptLength) ?? '');
-    if (letters.length === 0) return nothing;
-    const excerpt = letters.slice(0, excerptLength).join('') + (letters.length > excerptLength ? '…' : '');
+    const excerpt = shorten(this.documents[0]?.passages[0] ?? '', excerptLength);
+    if (excerpt === '') return nothing;
     return html`<section aria-label=${texts.title}>
         ${eyeIcon}
         <p class="says">

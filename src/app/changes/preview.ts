@@ -1,4 +1,5 @@
 /** Describes the steps of an undo in sentences. */
+import { shorten } from '../../base/shorten.ts';
 import { isEdit, type UndoStep } from '../../workspace/changes/plan-undo.ts';
 import type { Subject } from '../../workspace/changes/space-layout.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
@@ -9,12 +10,10 @@ import { recordedTitle } from '../documents/dates/local-dates.ts';
 const excerptLetters = 120;
 
 function excerptOf(markdown: string): string {
-  const letters = Array.from(
-    shownExcerpt(markdown.slice(0, 20 * excerptLetters))
-      .replace(/\s+/g, ' ')
-      .trim(),
-  );
-  return letters.slice(0, excerptLetters).join('') + (letters.length > excerptLetters ? '…' : '');
+  const text = shownExcerpt(markdown.slice(0, 20 * excerptLetters))
+    .replace(/\s+/g, ' ')
+    .trim();
+  return shorten(text, excerptLetters);
 }
 
 /** `forGood`: reverting the undo does not restore it. */

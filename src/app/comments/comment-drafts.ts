@@ -1,5 +1,6 @@
 /** Unsent comments and replies of a page, and the text that a new comment is about. */
 import type { DocumentId } from '../../base/ids.ts';
+import { truncate } from '../../base/shorten.ts';
 import { draftOf, hasDrafts, storeDraft } from '../../ui/drafts.ts';
 import type { TextAnchor } from '../session/document-session.ts';
 
@@ -20,7 +21,7 @@ export const hasCommentDrafts = (page: DocumentId | undefined): boolean =>
   hasDrafts(commentDraftId(page, ''));
 
 export function storeDraftPosition(page: DocumentId | undefined, { anchor, quote }: Draft): void {
-  storeDraft(positionId(page), JSON.stringify({ anchor, quote: quote.slice(0, quoteStoredMax) }));
+  storeDraft(positionId(page), JSON.stringify({ anchor, quote: truncate(quote, quoteStoredMax) }));
 }
 
 /** Undefined unless some text of a new comment is stored. */

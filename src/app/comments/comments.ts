@@ -8,6 +8,7 @@
  */
 import { isId, type ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
+import { truncate } from '../../base/shorten.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { RelativePosition } from '../../crdt/text/messages.ts';
@@ -131,8 +132,7 @@ function contextFrom(value: Value | undefined): QuoteContext | undefined {
 }
 
 /** The part of a selection that is stored as its quote. */
-export const quoteOf = (text: string): string =>
-  text.slice(0, quoteLengthMax).replace(/[\ud800-\udbff]$/, '');
+export const quoteOf = (text: string): string => truncate(text, quoteLengthMax);
 
 /** A comment to be written. A thread's list of them has the stored name `words`. */
 export interface NewComment extends Profile {
@@ -141,7 +141,7 @@ export interface NewComment extends Profile {
 }
 
 function encodeComment({ name, colour, wallMs, text }: NewComment): Value {
-  return [cleanTitle(name), colour, wallMs, text.trim().slice(0, commentLengthMax)];
+  return [cleanTitle(name), colour, wallMs, truncate(text.trim(), commentLengthMax)];
 }
 
 /** `id`: 32 random hexadecimal digits. */

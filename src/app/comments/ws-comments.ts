@@ -4,6 +4,7 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
+import { shorten } from '../../base/shorten.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { keepFocus } from '../../ui/keep-focus.ts';
 import { shownExcerpt } from '../../workspace/text/shown-text.ts';
@@ -236,7 +237,7 @@ export class WsComments extends LitElement {
     const { id, comments, resolved, at } = thread;
     const quote = this.#shownQuote(thread.quote, at);
     const isRead = id === this.thread;
-    const text = quote.length > quoteShown ? `${quote.slice(0, quoteShown).trimEnd()}…` : quote;
+    const text = shorten(quote, quoteShown);
     const turn = resolved ? strings.reopen : strings.resolve;
     return html`<li class="thread ${resolved ? 'resolved' : ''}" aria-current=${isRead ? 'true' : 'false'}>
       <div class="top">
@@ -312,7 +313,7 @@ export class WsComments extends LitElement {
         : html`<div class="draft">
             <p class="quote">
               <q
-                >${this.#shownQuote(this.draft.quote, this.page?.positionOf(this.draft.anchor)?.from).slice(0, quoteShown)}</q
+                >${shorten(this.#shownQuote(this.draft.quote, this.page?.positionOf(this.draft.anchor)?.from), quoteShown)}</q
               >
             </p>
             ${this.#box(

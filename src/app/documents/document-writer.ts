@@ -4,6 +4,7 @@
  */
 import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
+import { truncate } from '../../base/shorten.ts';
 import { setOfflineSignUp } from '../../services/bookings/held-tickets.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -148,7 +149,7 @@ export async function writeContent(
       values.transact(document => {
         beginPoll(document, content.by, []);
         if (content.description)
-          document.root.set('description', content.description.slice(0, descriptionLengthMax));
+          document.root.set('description', truncate(content.description, descriptionLengthMax));
         if (content.several) setSeveral(document, true);
       });
       await addAll(values, content.answers, (document, { title, count, when }) => {

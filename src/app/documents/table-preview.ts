@@ -1,6 +1,7 @@
 /** Shows how a table will be read, and lets the person choose its header, its rows and its columns. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
+import { truncate } from '../../base/shorten.ts';
 import { headerRowMax, type Layout, type Role } from './table-layout.ts';
 import { strings } from './table-preview-strings.ts';
 import type { Question, TablePreview } from './table-reader.ts';
@@ -56,7 +57,7 @@ function row({ table, layout, change }: Props, at: number): TemplateResult {
     ${roles.map(
       (role, column) =>
         html`<td dir="auto" class=${isSkipped || role === 'skip' ? 'unused' : ''}>
-          ${table.rows[at]?.[column]?.slice(0, 100)}
+          ${truncate(table.rows[at]?.[column] ?? '', 100)}
         </td>`,
     )}
   </tr>`;
@@ -97,7 +98,7 @@ export function tablePreview(props: Props): TemplateResult {
     strings.noHeader,
     ...rows
       .slice(0, headerRowMax)
-      .map((cells, at) => `${String(at + 1)}: ${cells.filter(Boolean).join(', ').slice(0, 40)}`),
+      .map((cells, at) => `${String(at + 1)}: ${truncate(cells.filter(Boolean).join(', '), 40)}`),
   ];
   return html`<p class="said" role="status">${strings.question(table.name)}</p>
     <label class="choice">

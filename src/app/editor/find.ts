@@ -15,6 +15,7 @@ import {
   type Panel,
   type ViewUpdate,
 } from '@codemirror/view';
+import { truncate } from '../../base/shorten.ts';
 import type { TextSpan } from '../../space/codemirror/composition.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { wholeListOf } from '../../ui/format.ts';
@@ -113,7 +114,7 @@ const step =
         ? matches.find(match => (by > 0 ? match.from >= from : match.to <= to))
         : matches[selected + 1]) ?? matches[0];
     if (next === undefined) return false;
-    const line = shownExcerpt(state.doc.lineAt(next.from).text).slice(0, 200);
+    const line = truncate(shownExcerpt(state.doc.lineAt(next.from).text), 200);
     view.dispatch({
       selection: { anchor: next.from, head: next.to },
       effects: EditorView.announce.of(line),

@@ -4,6 +4,7 @@
  */
 import { EditorState, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
+import { shorten } from '../../base/shorten.ts';
 import { markdown } from '../editor/markdown.ts';
 import { preview } from '../editor/preview/preview.ts';
 import { shownPictures } from '../editor/preview/images.ts';
@@ -29,7 +30,7 @@ class Removed extends WidgetType {
   override toDOM(): HTMLElement {
     const shown = document.createElement('del');
     const text = this.#text.replace(/\s+/g, ' ');
-    shown.textContent = text.length > removedMax ? `${text.slice(0, removedMax)}…` : text;
+    shown.textContent = shorten(text, removedMax);
     return shown;
   }
 }

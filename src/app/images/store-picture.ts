@@ -1,5 +1,6 @@
 /** Shrinks a picture file, stores it in the space, and reports any problem. */
 import { assertNever } from '../../base/assert.ts';
+import { truncate } from '../../base/shorten.ts';
 import type { ImageStore } from './image-store.ts';
 import { shrink, type Shrunk } from './shrink.ts';
 import { strings } from './strings.ts';
@@ -51,7 +52,7 @@ export function altTextOf(name: string): string {
     .replace(/\.[a-z0-9]{1,5}$/i, '')
     .replace(/[^\p{L}\p{M}\p{N}\p{Join_Control} ._-]+/gu, ' ')
     .trim();
-  return /^(image|img[_-]?\d*|unnamed|screenshot)?$/i.test(stem) ? strings.description : stem.slice(0, 80);
+  return /^(image|img[_-]?\d*|unnamed|screenshot)?$/i.test(stem) ? strings.description : truncate(stem, 80);
 }
 
 /** A picture in Markdown, one line for each of its parts. */

@@ -8,6 +8,7 @@
  * text. Pure.
  */
 import type { ReplicaId } from '../../base/ids.ts';
+import { shorten } from '../../base/shorten.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import type { IdRange } from '../../crdt/text/messages.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
@@ -208,10 +209,10 @@ function marksOf(range: ApartRange, page: PageNow, withDeleted: boolean): readon
 /** The last line of `text`, or its end. */
 function lead(text: string): string {
   const line = text.slice(text.lastIndexOf('\n') + 1);
-  return line.length > aroundMax ? `…${line.slice(-aroundMax)}` : line;
+  return shorten(line, aroundMax, aroundMax - 1);
 }
 function trail(text: string): string {
   const end = text.indexOf('\n');
   const line = end === -1 ? text : text.slice(0, end);
-  return line.length > aroundMax ? `${line.slice(0, aroundMax)}…` : line;
+  return shorten(line, aroundMax);
 }

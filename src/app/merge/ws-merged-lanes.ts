@@ -4,6 +4,7 @@
  */
 import { html, svg, type TemplateResult } from 'lit';
 import { hueClass } from '../../base/hue-class.ts';
+import { shorten } from '../../base/shorten.ts';
 import type { Merge } from '../session/merge-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { clockOf } from '../../ui/format.ts';
@@ -60,7 +61,7 @@ export function lanes({ beads, partitionedMs, joinedMs }: Merge, self: Profile):
  * whose it is.
  */
 function short([name = '']: Iterable<string>): string {
-  return name.length > 24 ? `${name.slice(0, 23)}…` : name;
+  return shorten(name, 24);
 }
 
 interface Circle {

@@ -7,6 +7,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
+import { truncate } from '../../base/shorten.ts';
 import { base } from '../../ui/base.styles.ts';
 import { nameOf } from '../../ui/names.ts';
 import { tell } from '../../ui/tell.ts';
@@ -171,7 +172,7 @@ export class WsReviewList extends LitElement {
     const location =
       target.documentId === undefined ? strings.space : (unlisted ?? this.titleOf(target.documentId));
     const subject =
-      type === 'deletion' ? storedTitle(this.session, target).read() || location : text.slice(0, 80);
+      type === 'deletion' ? storedTitle(this.session, target).read() || location : truncate(text, 80);
     return html`<li>
       <div>
         <p class="place">${location}</p>

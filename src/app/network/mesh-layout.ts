@@ -5,6 +5,8 @@
  *
  * Pure.
  */
+import { shorten } from '../../base/shorten.ts';
+
 export interface Point {
   readonly x: number;
   readonly y: number;
@@ -85,22 +87,12 @@ export function strokeOf(bytesPerS: number): number {
   return round(Math.min(6, 1.5 + Math.max(0, Math.log(Math.max(1, bytesPerS) / 100) / Math.log(4))));
 }
 
-export function shortened(name: string, lettersMax: number): string {
-  const letters = Array.from(name);
-  return letters.length <= lettersMax
-    ? name
-    : `${letters
-        .slice(0, lettersMax - 1)
-        .join('')
-        .trimEnd()}…`;
-}
-
 const noteLettersMax = 17;
 
 /** The line below a name. The term or duration at its end is never cut. */
 export function shortenedNote(note: string): string {
   const end = /\s\d.*$/.exec(note)?.[0] ?? '';
-  return shortened(note.slice(0, note.length - end.length), noteLettersMax - end.length) + end;
+  return shorten(note.slice(0, note.length - end.length), noteLettersMax - end.length) + end;
 }
 
 function round(value: number): number {

@@ -5,18 +5,11 @@
 import { LitElement, html, nothing, svg, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import type { ReplicaId } from '../../base/ids.ts';
+import { shorten } from '../../base/shorten.ts';
 import type { NetworkSession } from '../session/network-session.ts';
 import { Following } from '../../ui/following.ts';
 import { colourClassOf, initialsOfActor, labelOf } from './actors.ts';
-import {
-  mapOf,
-  positionsOf,
-  shortened,
-  shortenedNote,
-  strokeOf,
-  type PlacedPeer,
-  type Point,
-} from './mesh-layout.ts';
+import { mapOf, positionsOf, shortenedNote, strokeOf, type PlacedPeer, type Point } from './mesh-layout.ts';
 import type { Actor } from './observation.ts';
 import { actorStyles } from './tables.styles.ts';
 import { base, hues } from '../../ui/base.styles.ts';
@@ -118,7 +111,7 @@ export class WsMesh extends LitElement {
     const { radius, lettersMax, isRing } = mapOf(this.nodes.length);
     const isSelf = actor === this.nodes[0]?.actor;
     // The disc has a tab's number, however short the name gets.
-    const name = isSelf ? strings.you : shortened(actor.name, lettersMax);
+    const name = isSelf ? strings.you : shorten(actor.name, lettersMax);
     return svg`<g class="node ${colourClassOf(actor)} ${isPresent ? '' : 'away'}" transform="translate(${position.x} ${position.y})">
       <title>${labelOf(actor)}</title>
       ${isSelf ? svg`<circle class="ring" r=${radius + 3}/>` : nothing}

@@ -1,5 +1,6 @@
 /** Finds the news for one person: in other people's batches, in texts, and in the Raft group's decisions. */
 import { isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
+import { truncate } from '../../base/shorten.ts';
 import { readBookings } from '../../services/bookings/booking-sheet.ts';
 import { isPromoted } from '../../services/bookings/waiting-list.ts';
 import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
@@ -64,7 +65,7 @@ export interface NewsEntry {
 }
 
 const excerptLength = 160;
-const excerpt = (text: string): string => text.slice(0, excerptLength).replace(/[\ud800-\udbff]$/, '');
+const excerpt = (text: string): string => truncate(text, excerptLength);
 
 /** A mention quotes its whole line up to this length, and of a longer one the part around it. */
 const lineLengthMax = 400;

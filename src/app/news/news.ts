@@ -7,6 +7,7 @@
  * (ADR 59).
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import { Listeners } from '../../base/listeners.ts';
 import { isNumberedName } from '../../base/stored-names.ts';
 import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
 import { loggedEditsOf } from '../../replica/documents/concurrent-edits.ts';
@@ -70,7 +71,7 @@ function latestOf(entries: readonly NewsEntry[]): NewsEntry[] {
 export class News {
   readonly #session: ContentSession;
   readonly #key: string;
-  readonly #subscribers = new Set<(fresh: readonly NewsEntry[]) => void>();
+  readonly #subscribers = new Listeners<[fresh: readonly NewsEntry[]]>();
   #state: Stored;
   #json = '';
   #shown: DocumentId | undefined;
@@ -111,10 +112,10 @@ export class News {
 
   /** `fresh`: the entries that this tab has just found. The log is followed while anybody subscribes. */
   subscribe(notify: (fresh: readonly NewsEntry[]) => void): () => void {
-    this.#subscribers.add(notify);
+    const unsubscribe = this.#subscribers.subscribe(notify);
     this.#stop ??= this.#follow();
     return () => {
-      this.#subscribers.delete(notify);
+      unsubscribe();
       if (this.#subscribers.size > 0) return;
       this.#stop?.();
       this.#stop = undefined;
@@ -333,6 +334,6 @@ export class News {
     if (isLoaded || shownOf(before) !== shownOf(this.#state)) this.#notify(fresh);
   }
   #notify(fresh: readonly NewsEntry[]): void {
-    for (const notify of this.#subscribers) notify(fresh);
+    this.#subscribers.notify(fresh);
   }
 }

@@ -3,6 +3,7 @@
  * message that this browser prepares for itself; another member "rings" it by handing it to the server.
  */
 import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
+import { truncate } from '../../base/shorten.ts';
 import { isLive, rotationMarkOf, readGuestLinks } from '../../services/guest-links/links.ts';
 import { pushKeysOf, type PushKeys } from '../../services/push/client.ts';
 import { TransientFailure } from '../../space/runtime/failures.ts';
@@ -155,7 +156,7 @@ async function writeBells(
   const { replica, spaceId } = runtime;
   const navigate = appRoot + documentHref(spaceId, firstPageIdOf(nobleCrypto, spaceId));
   for (const [reason, title] of Object.entries(strings.titles satisfies Record<BellReason, unknown>)) {
-    const notification = { title: title(name.slice(0, 60) || 'Peerloom'), navigate };
+    const notification = { title: title(truncate(name, 60) || 'Peerloom'), navigate };
     const bell = await makeBell(subscription, keys, notification);
     catalogueOf(runtime).transact(
       catalogue => void catalogue.map(bellsMap).map(replica.deviceId).set(reason, bell),

@@ -3,6 +3,7 @@
  * first page is shown, and answers from the replicated record of decisions until then.
  */
 import type { DeviceId } from '../../base/ids.ts';
+import { Listeners } from '../../base/listeners.ts';
 import type { RaftGroupClient, WishState } from '../../replica/raft-group/client.ts';
 import type { RaftGroupView, RecoveryRefusal } from '../../replica/raft-group/view.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
@@ -17,7 +18,7 @@ const idleWaitMs = 2000;
 export class LocalRaftGroup implements RaftGroupSession {
   readonly #runtime: SpaceRuntime;
   readonly #own: readonly DeviceId[];
-  readonly #subscribers = new Set<() => void>();
+  readonly #subscribers = new Listeners();
   readonly #join: () => Promise<RaftGroupServices>;
   readonly #nameOf: (deviceId: DeviceId) => string;
   #joined: RaftGroupServices | undefined;
@@ -88,8 +89,7 @@ export class LocalRaftGroup implements RaftGroupSession {
     return this.#runtime.replica.group?.view();
   }
   subscribe(notify: () => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
 
   get confirmers(): RaftGroupSession['confirmers'] {

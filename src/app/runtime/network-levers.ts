@@ -3,6 +3,7 @@
  * control is set per peer. A peer that returns in a new session has a new link, and keeps its setting.
  */
 import type { ReplicaId } from '../../base/ids.ts';
+import { Listeners } from '../../base/listeners.ts';
 import type { TraceRing } from '../../base/trace.ts';
 import type { Condition } from '../../net/condition.ts';
 import type { Direction } from '../../net/conditioner.ts';
@@ -46,7 +47,7 @@ export class NetworkLevers implements NetworkSession {
   /** Each peer's last link. A link that is down can be switched too, and that dials it. */
   readonly #linkIds = new Map<ReplicaId, LinkId>();
   readonly #ends = new Map<LinkId, ReplicaId>();
-  readonly #tickSubscribers = new Set<() => void>();
+  readonly #tickSubscribers = new Listeners();
   readonly #delays = new Map<ReplicaId, number>();
   readonly #conditions = new Map<ReplicaId, LinkConditions>();
 
@@ -174,11 +175,10 @@ export class NetworkLevers implements NetworkSession {
   }
 
   subscribeTicks(notify: () => void): () => void {
-    this.#tickSubscribers.add(notify);
-    return () => this.#tickSubscribers.delete(notify);
+    return this.#tickSubscribers.subscribe(notify);
   }
   tick(): void {
-    for (const notify of this.#tickSubscribers) notify();
+    this.#tickSubscribers.notify();
   }
 
   subscribeBatches(notify: (passed: PassedBatch) => void): () => void {

@@ -4,6 +4,7 @@
  */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
+import type { Listeners } from '../../base/listeners.ts';
 import { DecidedRequests } from '../../services/bookings/decided-requests.ts';
 import type { KnownDecisions } from '../../services/bookings/known-decisions.ts';
 import type { RaftGroupClient } from '../../replica/raft-group/client.ts';
@@ -30,7 +31,7 @@ export class RaftGroupServices {
   persons: PersonBook | undefined;
   readonly #runtime: SpaceRuntime;
   readonly #catalogue: ValuesSession;
-  readonly #subscribers: Iterable<() => void>;
+  readonly #subscribers: Listeners;
   readonly #sessionChanged: () => void;
   readonly #heldUntilMs = new Map<string, number>();
   #founderKey: string | undefined;
@@ -40,7 +41,7 @@ export class RaftGroupServices {
   constructor(
     runtime: SpaceRuntime,
     catalogue: ValuesSession,
-    subscribers: Iterable<() => void>,
+    subscribers: Listeners,
     sessionChanged: () => void,
   ) {
     this.#runtime = runtime;
@@ -148,7 +149,7 @@ export class RaftGroupServices {
     queueMicrotask(() => {
       this.#isNotifying = false;
       this.#refreshPersons();
-      for (const subscriber of this.#subscribers) subscriber();
+      this.#subscribers.notify();
     });
   }
 }

@@ -1,4 +1,5 @@
 /** Throttles the notifications of a session's state to the UI, and keeps them off the path of a keystroke. */
+import { Listeners } from '../../base/listeners.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
 
 /** Changes are gathered for this long: too short to be seen. */
@@ -8,7 +9,7 @@ const intervalMs = { visible: 500, hidden: 2000 };
 
 export class StatusUpdates {
   readonly #prepare: () => void;
-  readonly #subscribers = new Set<() => void>();
+  readonly #subscribers = new Listeners();
   #timer: number | undefined;
   #lastMs = -Infinity;
 
@@ -18,8 +19,7 @@ export class StatusUpdates {
   }
 
   subscribe(notify: () => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
 
   readonly request = (): void => {
@@ -37,6 +37,6 @@ export class StatusUpdates {
     keysFirst(() => this.notifyNow());
   }
   notifyNow(): void {
-    for (const notify of this.#subscribers) notify();
+    this.#subscribers.notify();
   }
 }

@@ -1,6 +1,7 @@
 /** In Settings: erases the history of the open space, after saying what that does (docs/access.md). */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
+import { truncate } from '../../base/shorten.ts';
 import { askFor } from '../../ui/ask.ts';
 import { base } from '../../ui/base.styles.ts';
 import { shownInline } from '../../workspace/text/shown-text.ts';
@@ -40,7 +41,7 @@ export class WsErase extends LitElement {
     ];
     const quotes = unsettled
       .slice(0, quotesMax)
-      .map(text => html`<p class="whole">${quoted(text.slice(0, 100))}</p>`);
+      .map(text => html`<p class="whole">${quoted(truncate(text, 100))}</p>`);
     if (
       unsettled.length > 0 &&
       (await askFor(strings.unsettled(unsettled.length), html`${quotes}`)) === undefined

@@ -4,6 +4,7 @@
  */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
+import { truncate } from '../../base/shorten.ts';
 import { restoreDocument, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { restorableDocuments, shownTitleOf } from '../documents/deleted-documents.ts';
 import { fileNameOf } from '../documents/markdown-files.ts';
@@ -89,7 +90,7 @@ export class WsStorage extends LitElement {
   }
   /** A long name is cut, so that the date still fits. */
   #fileName(session: DocumentsSession, nameOf: NameOf, end: string): string {
-    return fileNameOf(nameOf(spaceNameOf(session).slice(0, 50), dayOf(new Date())), end);
+    return fileNameOf(nameOf(truncate(spaceNameOf(session), 50), dayOf(new Date())), end);
   }
   #saveLink(session: DocumentsSession & Pick<SpaceSession, 'shareLink'>): void {
     const text = storageStrings.linkFile(spaceNameOf(session), session.shareLink(), session.isReader);

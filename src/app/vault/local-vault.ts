@@ -5,6 +5,7 @@
  */
 import { equalBytes } from '../../base/bytes.ts';
 import { deviceIdOf } from '../../base/ids.ts';
+import { Listeners } from '../../base/listeners.ts';
 import { decodeLinkFragment } from '../../base/space-keys.ts';
 import { countAhead } from '../../clocks/vector-clock.ts';
 import { browserPlatform } from '../../net/webrtc/platform.ts';
@@ -62,7 +63,7 @@ class LocalVault implements VaultSession {
   readonly #session: Session;
   readonly #space: StoredSpace;
   readonly #notes: LocalNotes;
-  readonly #subscribers = new Set<() => void>();
+  readonly #subscribers = new Listeners();
   #report: (message: string) => void = () => undefined;
   #entry: Entry | undefined;
   #isChecked = false;
@@ -144,8 +145,7 @@ class LocalVault implements VaultSession {
   }
 
   subscribe(notify: () => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
   reportWith(report: (message: string) => void): void {
     this.#report = report;
@@ -304,7 +304,7 @@ class LocalVault implements VaultSession {
     this.#leaving = new AbortController();
   }
   #notify(): void {
-    for (const notify of this.#subscribers) notify();
+    this.#subscribers.notify();
   }
 }
 

@@ -1,6 +1,7 @@
 /** The vault in the settings: how to set one up, how much it has and how fresh, and the links to save. */
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
+import { truncate } from '../../base/shorten.ts';
 import { fileNameOf } from '../documents/markdown-files.ts';
 import { saveFile } from '../../ui/save-file.ts';
 import { dayOf, spaceNameOf } from '../settings/space-name.ts';
@@ -142,7 +143,7 @@ export class WsVault extends LitElement {
     return this.#button(strings.saveBoth, () => {
       const [space, spaceLink] = [spaceNameOf(session), session.shareLink()];
       if (spaceLink === '') return strings.noSpaceLink;
-      const name = fileNameOf(strings.fileName(space.slice(0, 50), dayOf(new Date())), 'txt');
+      const name = fileNameOf(strings.fileName(truncate(space, 50), dayOf(new Date())), 'txt');
       saveFile(name, new Blob([strings.file(space, spaceLink, link)], { type: 'text/plain' }));
       vault.linksSaved();
       // In a restricted space, the space's link works only where its access record is.

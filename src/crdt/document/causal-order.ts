@@ -5,10 +5,10 @@
  * say, and only a replica that has kept everything could check them. So we check the order, and if
  * somebody lied, we take the batches one by one.
  */
+import { Heap } from '../../base/heap.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { OpId } from '../context.ts';
-import { Heap } from './heap.ts';
 import { countersOfBatch, type DocumentBatch } from './messages.ts';
 
 /** A batch and its Lamport time. */

@@ -14,6 +14,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { ReplicaId } from '../../base/ids.ts';
+import { Listeners } from '../../base/listeners.ts';
 import type { ReadonlyVectorClock, VectorClock } from '../../clocks/vector-clock.ts';
 import type { Applied, Context, OpId } from '../context.ts';
 import { applyBatch } from './apply.ts';
@@ -99,7 +100,7 @@ export class Document {
    * accounts for. Undefined if batches come in order.
    */
   readonly #frontier: Map<ReplicaId, number> | undefined;
-  readonly #listeners = new Set<(event: DocumentEvent) => void>();
+  readonly #listeners = new Listeners<[event: DocumentEvent]>();
   #open: Transaction | undefined = undefined;
 
   constructor(context: Context, options: DocumentOptions = {}) {
@@ -295,8 +296,7 @@ export class Document {
    * function.
    */
   subscribe(listener: (event: DocumentEvent) => void): () => void {
-    this.#listeners.add(listener);
-    return () => void this.#listeners.delete(listener);
+    return this.#listeners.subscribe(listener);
   }
 
   /**
@@ -368,6 +368,6 @@ export class Document {
   }
 
   #tell(event: DocumentEvent): void {
-    for (const listener of this.#listeners) listener(event);
+    this.#listeners.notify(event);
   }
 }

@@ -10,6 +10,7 @@ import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
 import { catalogueIdOf, decisionRecordIdOf, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import { isAnswerableKind, type AnswerableKind } from '../../base/document-kinds.ts';
+import { Listeners } from '../../base/listeners.ts';
 import type { Decisions } from '../../services/bookings/booking-sheet.ts';
 import { hasGuestsKey } from '../../services/bookings/places-alike.ts';
 import { covers } from '../../clocks/vector-clock.ts';
@@ -101,7 +102,7 @@ export class GuestService implements Service {
   readonly #reconciled = new Set<DocumentId>();
   /** The links whose documents have changed since their views were last made, perhaps during the upload. */
   readonly #outdated = new Set<string>();
-  readonly #subscribers = new Set<() => void>();
+  readonly #subscribers = new Listeners();
   readonly #watches: InboxWatches;
   /** The links that accept answers, as of the last round. */
   #answered: readonly GuestLink[] = [];
@@ -168,8 +169,7 @@ export class GuestService implements Service {
   }
   /** Called when links, their statuses or their documents have changed. */
   subscribe(notify: () => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
 
   /** Switches the space's mailbox on, since publishing goes by it (GUEST8). */
@@ -277,7 +277,7 @@ export class GuestService implements Service {
     this.#notify();
   }
   #notify(): void {
-    for (const notify of this.#subscribers) notify();
+    this.#subscribers.notify();
   }
   get #wallMs(): number {
     return this.#runtime.platform.clock.wallMs();

@@ -1,4 +1,5 @@
 /** Divides a long sheet into the weeks and days that its page shows one at a time (GUEST25). It is pure. */
+import { groupBy } from '../../base/group-by.ts';
 
 /** A part with more slots than this is divided further. */
 export const slotsAtOnce = 12;
@@ -13,15 +14,6 @@ export interface Day<Slot> {
 /** Days in their order. There is at least one. */
 export type Period<Slot> = readonly Day<Slot>[];
 
-export function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): [string, Item[]][] {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (groups.get(key)?.push(item) === undefined) groups.set(key, [item]);
-  }
-  return [...groups];
-}
-
 export const slotsIn = <Slot>(period: Period<Slot>): Slot[] => period.flatMap(({ slots }) => slots);
 
 /** Counts weeks that begin with `firstWeekday`, of which Monday is 1. 1 January 1970 was a Thursday. */
@@ -34,12 +26,12 @@ export function periodsOf<Slot>(
   dateOf: (slot: Slot) => string,
   firstWeekday = 1,
 ): Period<Slot>[] {
-  const days = groupBy(slots, dateOf)
+  const days = [...groupBy(slots, dateOf)]
     .map(([date, some]) => ({ date, slots: some }))
     .sort((a, b) => (a.date < b.date ? -1 : 1));
   if (days.length <= daysPerWeek) return days.length === 0 ? [] : [days];
   const periods: Day<Slot>[][] = [];
-  for (const [, week] of groupBy(days, ({ date }) => String(weekOf(date, firstWeekday)))) {
+  for (const [, week] of groupBy(days, ({ date }) => weekOf(date, firstWeekday))) {
     const last = periods.at(-1);
     if (last && slotsIn([...last, ...week]).length <= slotsAtOnce) last.push(...week);
     else periods.push(week);

@@ -1,6 +1,7 @@
 /** The slots of a sheet: equal buttons that say their free places, grouped by day and by name. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
+import { groupBy } from '../../base/group-by.ts';
 import { formatDate } from '../../ui/format.ts';
 import { pageLanguage } from '../../ui/language.ts';
 import { wholeDay } from '../../ui/wall-dates.ts';
@@ -8,7 +9,6 @@ import type { SheetContent, Slot } from '../../services/guest-links/view.ts';
 import { dayName, isElsewhere, timeOf, timeTextOf, titleOf, zoneNote } from './dates.ts';
 import type { DayPicker } from './day-picker.ts';
 import { placesOf, type Offer } from './offers.ts';
-import { groupBy } from './periods.ts';
 import { briefLabelOf, stateMark, stateOf } from './state-line.ts';
 import { shownName, strings } from './strings.ts';
 
@@ -80,7 +80,7 @@ function grid(offers: readonly Offer[], showsLabels: boolean, open: Open): Templ
 
 /** By name if names have several times, as a bar or a teacher does. */
 function dayOf(offers: readonly Offer[], open: Open): TemplateResult {
-  const byName = groupBy(offers, ({ slot }) => slot.label).sort(([a], [b]) =>
+  const byName = [...groupBy(offers, ({ slot }) => slot.label)].sort(([a], [b]) =>
     a.localeCompare(b, pageLanguage().locale, { numeric: true }),
   );
   const isByName = byName.every(([name]) => name !== '') && 2 * byName.length <= offers.length;

@@ -1,4 +1,5 @@
 /** Turns a decoded message into the fields that the map shows when the message is opened. */
+import { shorten } from '../../base/shorten.ts';
 import type { Entry } from '../../consensus/raft/entry.ts';
 import type { Message as RaftMessage } from '../../consensus/raft/messages.ts';
 
@@ -39,7 +40,7 @@ export function fieldsOf(content: unknown): Readonly<Record<string, string>> {
       .filter(([name, value]) => value !== undefined && !(isEnvelope && (name === 'from' || name === 'to')))
       .map(([name, value]) => {
         const text = valueText(value, 0);
-        return [name, text.length > valueLengthMax ? `${text.slice(0, valueLengthMax)}…` : text];
+        return [name, shorten(text, valueLengthMax)];
       }),
   );
 }

@@ -10,6 +10,7 @@
 import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
+import { Listeners } from '../../base/listeners.ts';
 import { Counters } from '../../base/trace.ts';
 import type { Conditioner } from '../conditioner.ts';
 import { Dialer } from '../dialer.ts';
@@ -36,7 +37,7 @@ export class Mesh implements Transport {
   readonly #dialer: Dialer;
   readonly #room: Room;
   readonly #connections: Connections;
-  readonly #subscribers = new Set<(event: TransportEvent) => void>();
+  readonly #subscribers = new Listeners<[event: TransportEvent]>();
   readonly #check = new LinkCheck();
   #dueTimer: ReturnType<typeof setTimeout> | undefined;
   #isOnline = true;
@@ -154,8 +155,7 @@ export class Mesh implements Transport {
   }
 
   subscribe(notify: (event: TransportEvent) => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
 
   close(): void {
@@ -313,6 +313,6 @@ export class Mesh implements Transport {
   }
 
   #notify(event: TransportEvent): void {
-    for (const notify of [...this.#subscribers]) notify(event);
+    this.#subscribers.notify(event);
   }
 }

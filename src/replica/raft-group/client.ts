@@ -6,6 +6,7 @@
  * shown what is known meanwhile (`RaftGroup.view`), and requests should be idempotent: booking requests have
  * ids, and writes compare.
  */
+import { Listeners } from '../../base/listeners.ts';
 import type { Clock } from '../../base/ports.ts';
 import type { Outcome } from '../../consensus/driver/effects.ts';
 import {
@@ -110,7 +111,7 @@ export class RaftGroupClient {
   readonly #asked = new Map<number, (outcome: Outcome) => void>();
   readonly #reading = new Map<number, (ok: boolean) => void>();
   readonly #taking = new Map<number, (requestId: string | undefined) => void>();
-  readonly #watching = new Set<() => void>();
+  readonly #watching = new Listeners();
   #lastNumber = 0;
 
   /**
@@ -124,7 +125,7 @@ export class RaftGroupClient {
   }
 
   onEvent(event: RaftGroupEvent): void {
-    if (event.type === 'changed') for (const poll of this.#watching) poll();
+    if (event.type === 'changed') this.#watching.notify();
     else if (event.type === 'answered') {
       const done = this.#asked.get(event.request);
       this.#asked.delete(event.request);
@@ -215,13 +216,13 @@ export class RaftGroupClient {
       const watched = this.#read(group => group.machine?.take(watch));
       if (watched === undefined) return;
       if (!watched.ok) {
-        this.#watching.delete(poll);
+        unsubscribe();
         notify(undefined);
       } else if (watched.changes.length > 0) notify(watched.changes);
     };
-    this.#watching.add(poll);
+    const unsubscribe = this.#watching.subscribe(poll);
     poll();
-    return () => this.#watching.delete(poll);
+    return unsubscribe;
   }
 
   // ── Locks ─────────────────────────────────────────────────────────────────────────────────────────────────

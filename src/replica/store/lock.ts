@@ -4,6 +4,7 @@
  * Log indexes order the holders within one epoch. A takeover may continue from a shorter log, so an index can
  * come twice. The fencing token therefore begins with the epoch's rank.
  */
+import { Listeners } from '../../base/listeners.ts';
 import type { Command, Comparison, Result } from '../../consensus/machine/commands.ts';
 import { HeldLease } from '../../consensus/machine/held-lease.ts';
 import type { StoreState } from './backend.ts';
@@ -31,7 +32,7 @@ export class LockLease {
   readonly #grant: Grant;
   readonly #index: number;
   readonly #stopPolling: () => void;
-  readonly #onEnd = new Set<() => void>();
+  readonly #onEnd = new Listeners();
   #hasEnded = false;
 
   constructor(session: StoreSession, grant: Grant, index: number) {
@@ -51,9 +52,9 @@ export class LockLease {
   }
   /** Calls `ended` once the lock is lost or released. Returns a function that stops this. */
   onEnd(ended: () => void): () => void {
-    if (this.#hasEnded) ended();
-    else this.#onEnd.add(ended);
-    return () => void this.#onEnd.delete(ended);
+    if (!this.#hasEnded) return this.#onEnd.subscribe(ended);
+    ended();
+    return () => undefined;
   }
   /** `done`: the Raft group has answered, or cannot be asked now. In that case the lease expires. */
   release(done: () => void = () => undefined): void {
@@ -64,7 +65,7 @@ export class LockLease {
     this.#hasEnded = true;
     this.#grant.held.lose();
     this.#stopPolling();
-    for (const ended of this.#onEnd) ended();
+    this.#onEnd.notify();
     revoke(this.#session, this.#grant, done);
   }
 }

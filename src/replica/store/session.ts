@@ -4,6 +4,7 @@
  * A call is a step function. It runs whenever something may have changed, and checks its own
  * conditions again. So a new leader, a snapshot or a takeover needs no handler in each call.
  */
+import { Listeners } from '../../base/listeners.ts';
 import type { Clock } from '../../base/ports.ts';
 import { prefixRange } from '../../consensus/machine/client-transaction.ts';
 import type { StoreBackend, StoreState } from './backend.ts';
@@ -26,7 +27,7 @@ export type Freshness = (state: StoreState) => boolean | 'taken-over';
 export class StoreSession {
   readonly backend: StoreBackend;
   readonly clock: Clock;
-  readonly #steps = new Set<() => void>();
+  readonly #steps = new Listeners();
   #isPolling = false;
   #isDue = false;
   #seen: { readonly state: StoreState; readonly index: number } | undefined;
@@ -70,7 +71,7 @@ export class StoreSession {
     try {
       while (this.#isDue) {
         this.#isDue = false;
-        for (const step of [...this.#steps]) if (this.#steps.has(step)) step();
+        this.#steps.notify();
       }
     } finally {
       this.#isPolling = false;
@@ -78,17 +79,19 @@ export class StoreSession {
   }
   /** Runs `step` at each poll, from the next on. Returns a function that stops this. */
   onPoll(step: () => void): () => void {
-    this.#steps.add(step);
-    return () => void this.#steps.delete(step);
+    return this.#steps.subscribe(step);
   }
   /** Runs `step` now and at each poll, until it returns an outcome. */
   waitFor<T>(step: () => StoreOutcome<T> | undefined, done: Done<T>): Cancel {
+    let isWaiting = true;
     const end = (outcome: StoreOutcome<T> | undefined): void => {
-      if (outcome !== undefined && this.#steps.delete(run)) done(outcome);
+      if (outcome === undefined || !isWaiting) return;
+      isWaiting = false;
+      unsubscribe();
+      done(outcome);
     };
-    const run = (): void => end(step());
-    this.#steps.add(run);
-    run();
+    const unsubscribe = this.#steps.subscribe(() => end(step()));
+    end(step());
     return () => end(failed('unavailable'));
   }
 

@@ -2,6 +2,7 @@
  * A runtime's links in one room, on the network of `sync`, which loses, delays and cuts. As with WebRTC,
  * a link comes up only once the runtimes at both ends have signed its handshake.
  */
+import { Listeners } from '../../base/listeners.ts';
 import type { Counters } from '../../base/trace.ts';
 import type { Lane, LinkId, SendResult, TransportEvent } from '../../net/transport.ts';
 import type { Room } from '../../space/runtime/platform.ts';
@@ -22,7 +23,7 @@ export class LossyMesh implements RoomMesh {
   readonly #session: Session;
   readonly #occupant: Occupant;
   readonly #links = new Map<LinkId, Link>();
-  readonly #subscribers = new Set<(event: TransportEvent) => void>();
+  readonly #subscribers = new Listeners<[event: TransportEvent]>();
 
   constructor(world: AccessWorld, tab: TabView, room: Room) {
     const { node } = tab;
@@ -44,8 +45,7 @@ export class LossyMesh implements RoomMesh {
     return this.#session.refusals;
   }
   subscribe(notify: (event: TransportEvent) => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
   send(linkId: LinkId, lane: Lane, bytes: Uint8Array): SendResult {
     if (this.#links.get(linkId)?.state !== 'up') return { ok: false, reason: 'closed' };
@@ -122,6 +122,6 @@ export class LossyMesh implements RoomMesh {
   }
 
   #notify(event: TransportEvent): void {
-    for (const notify of this.#subscribers) notify(event);
+    this.#subscribers.notify(event);
   }
 }

@@ -3,6 +3,7 @@
  * lists.
  */
 import { toHex } from '../../base/bytes.ts';
+import { Listeners } from '../../base/listeners.ts';
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
 import type { EnterOldRoom } from '../../space/access/old-rooms.ts';
 import { MemoryNetwork } from '../../space/process/memory-network.ts';
@@ -35,9 +36,9 @@ export class VirtualNetwork {
 
   connect(device: string, room: Room): RoomMesh {
     const mesh = this.links.connect(device, room);
-    const subscribers: ((event: TransportEvent) => void)[] = [];
+    const subscribers = new Listeners<[event: TransportEvent]>();
     const discovered = (session: LinkId, isMet: boolean): void => {
-      for (const notify of subscribers) notify({ type: 'met', session, isMet });
+      subscribers.notify({ type: 'met', session, isMet });
     };
     // A device has links for as long as it is willing to sign a handshake.
     const prove = (): void =>
@@ -60,7 +61,7 @@ export class VirtualNetwork {
     return {
       ...mesh,
       subscribe: notify => {
-        subscribers.push(notify);
+        subscribers.subscribe(notify);
         return mesh.subscribe(notify);
       },
       sendNote: (to, text) => this.#send(occupant, to, text),

@@ -8,6 +8,7 @@
  */
 import { toBase64Url, toHex } from '../../base/bytes.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
+import { Listeners } from '../../base/listeners.ts';
 import { generateLinkSeed, encodeLinkFragment } from '../../base/space-keys.ts';
 import type { EarlierKey } from '../../services/mailbox/handover.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
@@ -99,7 +100,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
   readonly ciphers: typeof ciphers;
   readonly #rooms: OldRooms;
   readonly #received: ReceivedRecords;
-  readonly #subscribers = new Set<() => void>();
+  readonly #subscribers = new Listeners();
   #held: SpaceCredentials;
   #keyring: Keyring;
   #next: Succession = { line: [] };
@@ -207,8 +208,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     return this.#state;
   }
   subscribe(notify: () => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
 
   link(kind: 'edit' | 'read'): string | undefined {
@@ -609,6 +609,6 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
   }
 
   #notify(): void {
-    for (const notify of [...this.#subscribers]) notify();
+    this.#subscribers.notify();
   }
 }

@@ -4,6 +4,7 @@
  * until the space has a file.
  */
 import type { DeviceId } from '../../base/ids.ts';
+import { Listeners } from '../../base/listeners.ts';
 import { tickEveryMs } from '../../services/files/timing.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { isFileMessage, type LinkId, type Transport } from '../../net/transport.ts';
@@ -56,7 +57,7 @@ const idleTickMs = 10_000;
 export class FileDriver {
   readonly host: FileHost;
   running: Running | undefined;
-  readonly #subscribers = new Set<() => void>();
+  readonly #subscribers = new Listeners();
   readonly #ends: (() => void)[] = [];
   #starting: Promise<Running> | undefined;
   #list: NamedFileList | undefined;
@@ -106,8 +107,7 @@ export class FileDriver {
 
   /** Changes are gathered, and reported at most four times a second. */
   subscribe(notify: () => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
   changed(): void {
     this.#isChanged = true;
@@ -185,13 +185,13 @@ export class FileDriver {
       this.#tickIn(this.nowMs - this.#wokenMs < awakeMs ? tickEveryMs : idleTickMs);
     if (!this.#isChanged) return;
     this.#isChanged = false;
-    for (const notify of [...this.#subscribers]) isolated(notify);
+    isolated(() => this.#subscribers.notify());
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
     for (const end of this.#ends.splice(0)) end();
-    for (const notify of [...this.#subscribers]) isolated(notify);
+    isolated(() => this.#subscribers.notify());
     this.#subscribers.clear();
     const running = await this.#starting?.catch(() => undefined);
     await running?.store.close();

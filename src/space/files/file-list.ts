@@ -4,6 +4,7 @@
  */
 import { isBatchId as isHash, isId, type DeviceId } from '../../base/ids.ts';
 import { plainLine } from '../../base/plain-line.ts';
+import { shorten } from '../../base/shorten.ts';
 import { fileBytesMax } from '../../services/files/layout.ts';
 import { defaultPolicy } from '../../services/files/policy.ts';
 import type {
@@ -33,12 +34,7 @@ const nameLengthMax = 200;
 
 /** One line without a path. A long name keeps its end, where the extension is. */
 export function cleanFileName(name: string): string {
-  const letters = Array.from(plainLine(name).replace(/[/\\]/g, '_'));
-  const kept =
-    letters.length > nameLengthMax
-      ? [...letters.slice(0, nameLengthMax - 21), '…', ...letters.slice(-20)]
-      : letters;
-  return kept.join('') || 'file';
+  return shorten(plainLine(name).replace(/[/\\]/g, '_'), nameLengthMax, 20) || 'file';
 }
 const cleanType = (type: string): string =>
   /^[\w.+-]{1,64}\/[\w.+-]{1,128}/.exec(type)?.[0].toLowerCase() ?? '';

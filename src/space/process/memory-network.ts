@@ -3,6 +3,7 @@
  * a partition or a switch is in the way. A link delivers in order, in a later task; when it is cut,
  * both ends learn that at once and what was under way is lost.
  */
+import { Listeners } from '../../base/listeners.ts';
 import { Counters } from '../../base/trace.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
@@ -15,7 +16,7 @@ interface End {
   readonly topic: string;
   readonly session: LinkId;
   readonly replicaId: ReplicaId;
-  readonly listeners: Set<(event: TransportEvent) => void>;
+  readonly listeners: Listeners<[event: TransportEvent]>;
   /** Each link has a token, by which a message of an earlier link is recognised. */
   readonly links: Map<End, object>;
   readonly cut: Set<LinkId>;
@@ -46,7 +47,7 @@ export class MemoryNetwork {
       session,
       replicaId,
       device,
-      listeners: new Set(),
+      listeners: new Listeners(),
       links: new Map(),
       cut: new Set(),
       dropped: new Set(),
@@ -66,10 +67,7 @@ export class MemoryNetwork {
         this.#deliver(to, event, () => end.links.get(to) === link || !this.#ends.has(end.session));
         return { ok: true };
       },
-      subscribe: notify => {
-        end.listeners.add(notify);
-        return () => void end.listeners.delete(notify);
-      },
+      subscribe: notify => end.listeners.subscribe(notify),
       drop: linkId => change(() => end.dropped.add(linkId)),
       dial: linkId =>
         change(() => [end.dropped.delete(linkId), this.#ends.get(linkId)?.dropped.delete(session)]),
@@ -112,7 +110,7 @@ export class MemoryNetwork {
 
   #deliver(end: End, event: TransportEvent, isDue = (): boolean => true): void {
     this.#later(() => {
-      if (isDue()) for (const notify of end.listeners) notify(event);
+      if (isDue()) end.listeners.notify(event);
     });
   }
 }

@@ -3,6 +3,7 @@
  * the space first goes online, and again for each key. While there is none, nobody is linked. If its
  * code does not load, the servers count as unreachable until a retry succeeds.
  */
+import { Listeners } from '../../base/listeners.ts';
 import { Counters } from '../../base/trace.ts';
 import type { Lane, LinkId, SendResult, Transport, TransportEvent } from '../../net/transport.ts';
 import type { Mesh, Route } from '../../net/webrtc/mesh.ts';
@@ -26,7 +27,7 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
   protected isOnline = false;
   #isLocalOn = false;
   readonly #system: JobSystem;
-  readonly #subscribers = new Set<(event: TransportEvent) => void>();
+  readonly #subscribers = new Listeners<[event: TransportEvent]>();
   readonly #failures = new Counters();
   readonly #present = new Set<LinkId>();
   #stay: Stay<Inner> | undefined;
@@ -74,8 +75,7 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
     this.inner?.tick();
   }
   subscribe(notify: (event: TransportEvent) => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
 
   /** As `Mesh.setLocal`. */
@@ -141,6 +141,6 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
   }
 
   protected notify(event: TransportEvent): void {
-    for (const notify of [...this.#subscribers]) notify(event);
+    this.#subscribers.notify(event);
   }
 }

@@ -3,6 +3,7 @@
  * loaded when the first access list or signaling note arrives, or on first use. Until then this class answers
  * for an unrestricted space.
  */
+import { Listeners } from '../../base/listeners.ts';
 import { encodeLinkFragment } from '../../base/space-keys.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
 import { founderBySecret } from '../access/founder.ts';
@@ -23,7 +24,7 @@ export class AccessService implements Locks, Service {
   catchUp: (() => Promise<unknown>) | undefined;
   readonly #runtime: SpaceRuntime;
   readonly #options: RuntimeOptions;
-  readonly #subscribers = new Set<() => void>();
+  readonly #subscribers = new Listeners();
   #isOnline = false;
   /** Settles once all events so far have been handed to the loaded code. */
   #handedOver: Promise<unknown> | undefined;
@@ -49,7 +50,7 @@ export class AccessService implements Locks, Service {
     const runtime = this.#runtime;
     const { driver, platform, credentials } = runtime;
     const notifyAll = (): void => {
-      for (const notify of [...this.#subscribers]) notify();
+      this.#subscribers.notify();
     };
     const access = (this.loaded = new SpaceAccessClass(credentials, {
       driver,
@@ -113,8 +114,7 @@ export class AccessService implements Locks, Service {
     };
   }
   subscribe(notify: () => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
 
   link(kind: 'edit' | 'read'): string | undefined {

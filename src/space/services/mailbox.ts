@@ -6,6 +6,7 @@
  * on may be waiting there. It uploads only while the space has it switched on.
  */
 import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
+import { Listeners } from '../../base/listeners.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { GuestEndings } from '../../services/guest-links/endings.ts';
 import type { Request } from '../../services/mailbox/messages.ts';
@@ -41,7 +42,7 @@ export class MailboxService implements Mailbox, Service {
   readonly [Symbol.toStringTag] = 'Mailbox';
   readonly #runtime: SpaceRuntime;
   readonly #shared: Omit<MailboxContext, 'replica' | 'jobs'>;
-  readonly #subscribers = new Set<() => void>();
+  readonly #subscribers = new Listeners();
   readonly #closing = new AbortController();
   #latest: KeySession;
   #status: MailboxStatus;
@@ -104,8 +105,7 @@ export class MailboxService implements Mailbox, Service {
     return this.#session.exchange.opened?.exchange.parts.map(({ id }) => id) ?? [];
   }
   subscribe(notify: () => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
 
   setOn(isOn: boolean): void {
@@ -270,7 +270,7 @@ export class MailboxService implements Mailbox, Service {
     this.#status = status;
     // Subscribers may edit, which must wait until the replica's step is over.
     queueMicrotask(() => {
-      for (const notify of [...this.#subscribers]) notify();
+      this.#subscribers.notify();
     });
   }
 }

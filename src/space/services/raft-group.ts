@@ -2,6 +2,7 @@
  * Runs this replica's member of the space's Raft group. Only the device's primary tab has its vote. One
  * client outlives changes of the primary tab and key rotations.
  */
+import { Listeners } from '../../base/listeners.ts';
 import { RaftGroupClient } from '../../replica/raft-group/client.ts';
 import { raftGroupTuningDefault, type RaftGroupTuning } from '../../replica/raft-group/config.ts';
 import { RaftGroup } from '../../replica/raft-group/raft-group.ts';
@@ -29,7 +30,7 @@ export class RaftGroupService implements Service {
   /** Undefined on a reader, which is no member. */
   tabIndex: number | undefined;
   readonly #runtime: SpaceRuntime;
-  readonly #subscribers = new Set<() => void>();
+  readonly #subscribers = new Listeners();
   /** Aborting them gives up the role of primary tab, or the wait for it. */
   #memberJobs: Jobs | undefined;
   /** Undefined if no other tab shares the disk. */
@@ -61,8 +62,7 @@ export class RaftGroupService implements Service {
 
   /** Called after the group's state has changed, outside the replica's step. */
   subscribe(notify: () => void): () => void {
-    this.#subscribers.add(notify);
-    return () => this.#subscribers.delete(notify);
+    return this.#subscribers.subscribe(notify);
   }
 
   attach(): void {
@@ -93,7 +93,7 @@ export class RaftGroupService implements Service {
     if (effect.type !== 'group') return;
     queueMicrotask(() => {
       this.client.onEvent(effect.told);
-      for (const notify of this.#subscribers) notify();
+      this.#subscribers.notify();
       if (this.#isFounded || (this.#runtime.replica.group?.view().state ?? 'none') === 'none') return;
       this.#isFounded = true;
       this.#runtime.platform.disk.markFounded();

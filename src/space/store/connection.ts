@@ -1,4 +1,5 @@
 /** Connects a space to its Raft group, and bridges the store's callbacks to promises and signals. */
+import { Listeners } from '../../base/listeners.ts';
 import { groupBackend } from '../../replica/store/backend.ts';
 import { failed, type Cancel, type Done, type StoreOutcome } from '../../replica/store/outcome.ts';
 import { StoreSession } from '../../replica/store/session.ts';
@@ -35,8 +36,8 @@ export class StoreConnection implements Service {
   /** When the current replica's member began to listen. */
   joinedAtMs = 0;
   /** Each gives up a call that waits. */
-  readonly #waiting = new Set<() => void>();
-  readonly #onEnd = new Set<() => void>();
+  readonly #waiting = new Listeners();
+  readonly #onEnd = new Listeners();
   #unanswered = 0;
   #ending: 'closed' | 'must-reopen' | undefined;
 
@@ -76,7 +77,7 @@ export class StoreConnection implements Service {
   tick(): void {
     this.session.poll();
     // Only calls that need nobody else, such as sequential reads, can succeed now.
-    if (this.runtime.locks.isRemoved) for (const giveUp of [...this.#waiting]) giveUp();
+    if (this.runtime.locks.isRemoved) this.#waiting.notify();
   }
 
   /** Resolves with the outcome; rejects only for a mistake of the caller. */
@@ -93,14 +94,14 @@ export class StoreConnection implements Service {
     });
     const abort = (): void => cancel?.();
     const forget = this.onEnd(abort, signal);
-    this.#waiting.add(abort);
+    const stopWaiting = this.#waiting.subscribe(abort);
     try {
       const ended = await outcome;
       return !ended.ok && ended.reason === 'unavailable' && this.runtime.locks.isRemoved
         ? failed('removed')
         : ended;
     } finally {
-      this.#waiting.delete(abort);
+      stopWaiting();
       forget();
     }
   }
@@ -125,13 +126,14 @@ export class StoreConnection implements Service {
   }
   /** Calls `ended` when the store ends or `signal` aborts. Returns a function that stops this. */
   onEnd(ended: () => void, signal?: AbortSignal): () => void {
-    if (this.hasEnded || signal?.aborted === true) ended();
-    else {
-      this.#onEnd.add(ended);
-      signal?.addEventListener('abort', ended);
+    if (this.hasEnded || signal?.aborted === true) {
+      ended();
+      return () => undefined;
     }
+    const unsubscribe = this.#onEnd.subscribe(ended);
+    signal?.addEventListener('abort', ended);
     return () => {
-      this.#onEnd.delete(ended);
+      unsubscribe();
       signal?.removeEventListener('abort', ended);
     };
   }
@@ -139,7 +141,7 @@ export class StoreConnection implements Service {
   /** Gives up what waits, and releases what is held. */
   end(ending: 'closed' | 'must-reopen'): void {
     if (this.#ending !== 'closed') this.#ending = ending;
-    for (const ended of [...this.#onEnd]) ended();
+    this.#onEnd.notify();
     this.#onEnd.clear();
   }
   /** Lets the releases of locks commit. If they do not, their leases expire. */

@@ -8,15 +8,16 @@
  */
 import { equalBytes } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
+import { TokenBucket } from '../../base/token-buckets.ts';
 import type { Overlay } from './overlay.ts';
-import { messagesPerSecond, receivedBurst, TokenBucket } from './rates.ts';
+import { receivedRate } from './rates.ts';
 import { decodeEnvelope, encodeEnvelope, signedPartOf } from './envelope.ts';
 import type { Envelope } from './wire.ts';
 
 /** Limits the envelopes of one neighbour that wait to be verified. */
 const verifyingBytesMax = 4 * 1024 * 1024;
 /** A sender's messages, and its states. */
-const envelopesPerSecond = messagesPerSecond + 10;
+const envelopeRate = { ...receivedRate, perSecond: receivedRate.perSecond + 10 };
 
 /** @internal */
 export interface ForwardingHost {
@@ -80,7 +81,7 @@ export class Forwarding {
       sender.verifying.delete(sequence);
       if (!isValid || sequence <= sender.sequence) return;
       sender.sequence = sequence;
-      if (!sender.allowance.tryAcquire()) return;
+      if (sender.allowance.take(envelopeRate, 1, performance.now()) > 0) return;
       this.#host.sendToNeighbours(bytes, holders);
       this.#host.deliver(decoded.value);
     });
@@ -89,7 +90,7 @@ export class Forwarding {
   #senderOf(from: ReplicaId, session: string): Sender {
     let sender = this.#senders.get(from);
     if (sender?.session !== session) {
-      const allowance = new TokenBucket(envelopesPerSecond, receivedBurst);
+      const allowance = new TokenBucket();
       this.#senders.set(from, (sender = { session, sequence: 0, allowance, verifying: new Map() }));
     }
     return sender;

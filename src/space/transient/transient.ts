@@ -6,13 +6,15 @@
 import { backoffMs } from '../../base/backoff.ts';
 import { equalBytes, utf8 } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
+import { Listeners } from '../../base/listeners.ts';
+import { TokenBucket } from '../../base/token-buckets.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { LinkId, Transport } from '../../net/transport.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import { isolated, SpaceClosed } from '../edits.ts';
 import type { Forwarding } from './forwarding.ts';
 import type { Overlay } from './overlay.ts';
-import { burst, messagesPerSecond, receivedBurst, Throttle, TokenBucket } from './rates.ts';
+import { receivedRate, sentRate, Throttle } from './rates.ts';
 import {
   decodePacket,
   decodeValue,
@@ -94,12 +96,12 @@ function decodeStates(states: ReadonlyMap<string, Uint8Array>, before: States | 
 export class Transient {
   readonly #host: TransientHost;
   readonly #neighbours = new Map<TransientLink, Neighbour>();
-  readonly #listeners = new Set<Listener>();
-  readonly #watchers = new Set<() => void>();
-  readonly #allowance = new TokenBucket(messagesPerSecond, burst);
+  readonly #listeners = new Listeners<Parameters<Listener>>();
+  readonly #watchers = new Listeners();
+  readonly #allowance = new TokenBucket();
   readonly #sending = new Throttle(statesGapMs, () => this.#sendStates());
   readonly #telling = new Throttle(statesGapMs, () => {
-    for (const notify of [...this.#watchers]) if (this.#watchers.has(notify)) isolated(notify);
+    isolated(() => this.#watchers.notify());
   });
   readonly #ends: (() => void)[];
   #forwarding: Promise<Forwarding> | undefined;
@@ -127,9 +129,9 @@ export class Transient {
     if (this.#isClosed || this.#host.driver.isClosed) throw new SpaceClosed();
     checkTopic(topic);
     const bytes = encodeWithinLimit({ type: 'message', topic, value }, 'a message');
-    if (!this.#allowance.tryAcquire())
+    if (this.#allowance.take(sentRate, 1, performance.now()) > 0)
       throw new RangeError(
-        `at most ${String(messagesPerSecond)} messages a second can be sent, and ${String(burst)} at once`,
+        `at most ${String(sentRate.perSecond)} messages a second can be sent, and ${String(sentRate.burst)} at once`,
       );
     const sent: ReplicaId[] = [];
     for (const [{ linkId }, { id, isReady }] of this.#neighbours)
@@ -140,8 +142,7 @@ export class Transient {
     return [...sent, ...distant.map(({ id }) => id)];
   }
   listen(listener: Listener): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    return this.#listeners.subscribe(listener);
   }
 
   /**
@@ -176,8 +177,7 @@ export class Transient {
   }
   /** Called after the states of peers have changed. */
   watch(notify: () => void): () => void {
-    this.#watchers.add(notify);
-    return () => this.#watchers.delete(notify);
+    return this.#watchers.subscribe(notify);
   }
 
   close(): void {
@@ -222,7 +222,7 @@ export class Transient {
       if (link.peer === undefined) continue;
       let neighbour = this.#neighbours.get(link);
       if (neighbour === undefined) {
-        const allowance = new TokenBucket(messagesPerSecond, receivedBurst);
+        const allowance = new TokenBucket();
         neighbour = { id: link.peer, allowance, isReady: false, due: undefined };
         this.#neighbours.set(link, neighbour);
       }
@@ -306,7 +306,7 @@ export class Transient {
     if (!decoded.ok) return;
     const packet = decoded.value;
     if (packet.type !== 'message') this.#statesCame(neighbour, packet);
-    else if (neighbour.allowance.tryAcquire()) {
+    else if (neighbour.allowance.take(receivedRate, 1, performance.now()) === 0) {
       neighbour.hasSentMessage = true;
       this.#messageCame(neighbour.id, packet);
     }
@@ -328,10 +328,7 @@ export class Transient {
 
   #messageCame(from: ReplicaId, { topic, value }: Extract<Packet, { type: 'message' }>): void {
     // A listener may edit or close the space, which must not happen inside the transport's event.
-    queueMicrotask(() => {
-      for (const listener of [...this.#listeners])
-        if (this.#listeners.has(listener)) isolated(() => listener(topic, value, from));
-    });
+    queueMicrotask(() => this.#listeners.notify(topic, value, from));
   }
 
   /** Never dropped for its rate, since the last one must count: watchers are throttled instead. */

@@ -120,9 +120,8 @@ export class PeerloomProvider {
     this.awareness = awareness ?? new Awareness(doc);
     doc.on('destroy', this.destroy);
     const flush = (): void => this.flush();
-    space.flushers.add(flush);
     this.#ends.push(
-      () => space.flushers.delete(flush),
+      space.flushers.subscribe(flush),
       space.beforeClose(this.destroy),
       shareAwareness(space, name, this.awareness, this),
       // Deferred, so that listeners that are added right after the constructor receive the first events.

@@ -4,6 +4,7 @@
  */
 import { concatBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
+import { Listeners } from '../../base/listeners.ts';
 import type { Claim } from '../../consensus/bft/outside.ts';
 import { Ed25519Verifier } from '../../net/webrtc/ed25519.ts';
 import type { CallOptions, ClusterEvent } from './api.ts';
@@ -38,7 +39,7 @@ export class Host {
   readonly #routes = new Map<number, { readonly peer: ReplicaId; readonly heardMs: number }>();
   readonly #receivers = new Map<number, Receiver>();
   readonly #mismatched = new Set<number>();
-  readonly #waiters = new Set<() => void>();
+  readonly #waiters = new Listeners();
   readonly #cleanups = new Set<() => void>();
   #failure: ClusterFailure | undefined;
   #closing: Promise<void> | undefined;
@@ -156,7 +157,7 @@ export class Host {
     } catch (error) {
       void this.close(error);
     }
-    for (const check of this.#waiters) check();
+    this.#waiters.notify();
   }
   when<T>(promise: Promise<T>, step: (value: T) => void): void {
     promise.then(
@@ -210,10 +211,10 @@ export class Host {
         else if (this.#failure || signal?.aborted)
           reject(this.#failure ?? new ClusterFailure('unavailable', signal?.reason));
         else return;
-        this.#waiters.delete(check);
+        unsubscribe();
         signal?.removeEventListener('abort', check);
       };
-      this.#waiters.add(check);
+      const unsubscribe = this.#waiters.subscribe(check);
       signal?.addEventListener('abort', check);
       check();
     });
@@ -230,7 +231,8 @@ export class Host {
         this.emit({ type: 'stopped', member: this.settings.member, failure: this.#failure });
     }
     this.#queue.close(this.#failure);
-    for (const end of [...this.#cleanups, ...this.#waiters]) end();
+    for (const end of [...this.#cleanups]) end();
+    this.#waiters.notify();
     this.#cleanups.clear();
     this.#receivers.clear();
     return (this.#closing ??= this.disk.close());

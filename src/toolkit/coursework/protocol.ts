@@ -1,4 +1,6 @@
 /** Maelstrom's protocol (jepsen-io/maelstrom, doc/protocol.md): one JSON message on each line. */
+import { shorten } from '../../base/shorten.ts';
+
 export type Body = Readonly<Record<string, unknown>>;
 export type Request = Body & { readonly type: string };
 
@@ -15,8 +17,7 @@ const definiteCodes = new Set<unknown>([1, 10, 11, 12, 14, 20, 21, 22, 30]);
 export const isDefiniteError = (reply: Body | undefined): boolean =>
   reply?.type === 'error' && definiteCodes.has(reply.code);
 
-export const clip = (text: string, most = 160): string =>
-  text.length > most ? `${text.slice(0, most)}…` : text;
+export const clip = (text: string, most = 160): string => shorten(text, most);
 export const show = (value: unknown): string => (value === undefined ? 'nothing' : clip(stringify(value)));
 
 export const isObject = (value: unknown): value is Body =>

@@ -2,6 +2,7 @@
  * The Review panel's entries for what a removed device wrote after its removal. Loaded only if there is any.
  */
 import type { DeviceId } from '../../base/ids.ts';
+import { shorten } from '../../base/shorten.ts';
 import { lateEditsOf, type LateEdit } from '../../space/access/late-edits.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { LogReader } from '../../space/reading/log-reader.ts';
@@ -25,14 +26,12 @@ async function read(
 const prefixOf = (device: DeviceId, { documentId }: LateEdit): string => `late/${device}/${documentId}/`;
 
 function lineOf(texts: readonly string[]): string {
-  const letters = Array.from(
-    [...new Set(texts)]
-      .map(markdown => shownExcerpt(markdown))
-      .join(' · ')
-      .replace(/\s+/g, ' ')
-      .trim(),
-  );
-  return letters.slice(0, shownMax).join('') + (letters.length > shownMax ? '…' : '');
+  const text = [...new Set(texts)]
+    .map(markdown => shownExcerpt(markdown))
+    .join(' · ')
+    .replace(/\s+/g, ' ')
+    .trim();
+  return shorten(text, shownMax);
 }
 
 /** `batches`: how many late ones there are. More of them replace the earlier entries. */

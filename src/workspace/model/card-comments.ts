@@ -1,4 +1,5 @@
 /** The comments of a card: a list under the card's key, so concurrent comments are all kept. */
+import { truncate } from '../../base/shorten.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -44,7 +45,7 @@ export const addComment =
   document => {
     const list = listOf(document, card);
     const at = Math.min(index, list.length);
-    list.insert(at, [encodePerson(comment.by), comment.wallMs, comment.text.slice(0, cardCommentLengthMax)]);
+    list.insert(at, [encodePerson(comment.by), comment.wallMs, truncate(comment.text, cardCommentLengthMax)]);
     return deleteComment(card, list.idAt(at), comment);
   };
 

@@ -1,4 +1,5 @@
 /** Derives a title for a document that has none of its own. */
+import { shorten } from '../../base/shorten.ts';
 import { shownText } from '../text/shown-text.ts';
 import { frontMatterEnd } from './front-matter.ts';
 
@@ -60,7 +61,7 @@ export function titleOf(lines: Iterable<string>): string {
 const nameIn = (text: string): string | undefined =>
   /^title\s*[:=][ \t]*(["']?)(.*\S)\1[ \t]*$/m.exec(text)?.[2];
 
-const shortened = (title: string): string => (title.length > 80 ? `${title.slice(0, 79).trimEnd()}…` : title);
+const shortened = (title: string): string => shorten(title, 80);
 
 /** How far into a page to look for its title, in UTF-16 units. */
 export const titleUnits = 400;

@@ -1,6 +1,7 @@
 /** The parts of an opened card below its fields: its comments, and moving it to another board. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DocumentId } from '../../../base/ids.ts';
+import { truncate } from '../../../base/shorten.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import { askFor } from '../../../ui/ask.ts';
 import { draftField, submitDraft } from '../../../ui/field.ts';
@@ -54,7 +55,7 @@ export function commentsOf(
               <button
                 type="button"
                 ?hidden=${isReader || !isSamePerson(comment.by, self, directory)}
-                aria-label=${strings.removeComment(comment.text.slice(0, 40))}
+                aria-label=${strings.removeComment(truncate(comment.text, 40))}
                 @click=${() => editing.apply(deleteComment(card, comment.id, comment))}
               >
                 ${strings.remove}

@@ -25,6 +25,7 @@ import {
   type DecorationSet,
 } from '@codemirror/view';
 import type { SyntaxNode, Tree } from '@lezer/common';
+import { truncate } from '../../../base/shorten.ts';
 import { widgetMoved } from '../../../space/codemirror/remote-cursors.ts';
 import type { TableOrder } from '../../../space/tables/order.ts';
 import { cellsMax } from '../../../workspace/merge/tables/labelling.ts';
@@ -82,7 +83,7 @@ class TableWidget extends WidgetType {
     box.addEventListener('scroll', () => view.dispatch({ effects: widgetMoved.of(null) }), { passive: true });
     new ResizeObserver(() => {
       const columns = [...box.querySelectorAll('th')].map(cell => cell.textContent).join(', ');
-      reachable(box, contentStrings.table(columns.slice(0, 100)));
+      reachable(box, contentStrings.table(truncate(columns, 100)));
     }).observe(box);
     return box;
   }

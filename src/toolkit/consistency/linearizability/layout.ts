@@ -3,6 +3,7 @@
  * there is as much room as the labels and points need, since in milliseconds a history is mostly
  * gaps and a few crowded instants.
  */
+import { shorten } from '../../../base/shorten.ts';
 import type { Told } from './story.ts';
 import { rankEvents } from './timeline.ts';
 
@@ -104,8 +105,5 @@ function widthOf(label: string): number {
 }
 
 /** The beginning and the end tell texts apart; the table has all of it. */
-function shortened(label: string): string {
-  if (label.length <= labelCharactersMax) return label;
-  const half = (labelCharactersMax - 1) >>> 1;
-  return `${label.slice(0, half)}…${label.slice(-half)}`;
-}
+const shortened = (label: string): string =>
+  shorten(label, labelCharactersMax, (labelCharactersMax - 1) >>> 1);

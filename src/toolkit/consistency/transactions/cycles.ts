@@ -1,4 +1,5 @@
 /** Shortest cycles in a directed graph whose nodes are the numbers below `size`. */
+import { groupBy } from '../../../base/group-by.ts';
 
 export interface Edge {
   readonly from: number;
@@ -23,13 +24,12 @@ export function shortestCycle<E extends Edge>(
   const usable = all.filter(edge => closing(edge) || others(edge));
   const component = components(size, usable);
   const edges = usable.filter(({ from, to }) => component[from] === component[to]);
-  const outgoing = groupBy(size, edges.filter(others), 'from');
-  const entering = groupBy(size, edges.filter(closing), 'to');
+  const outgoing = groupBy(edges.filter(others), ({ from }) => from);
+  const entering = groupBy(edges.filter(closing), ({ to }) => to);
   // A state is 2 * node, plus 1 if a closing edge led there and the next must be of another kind.
   const searchedFrom = new Int32Array(2 * size).fill(-1);
   let best: readonly E[] | undefined;
-  for (const [start, closers] of entering.entries()) {
-    if (closers.length === 0) continue;
+  for (const [start, closers] of [...entering].sort(([a], [b]) => a - b)) {
     const closerFrom = new Map(closers.map(edge => [edge.from, edge]));
     const queue: Step<E>[] = [{ state: 2 * start + Number(isNonadjacent), length: 1 }];
     searchedFrom[2 * start] = searchedFrom[2 * start + 1] = start;
@@ -40,7 +40,7 @@ export function shortestCycle<E extends Edge>(
       const cycle = closer && [...pathTo(step), closer];
       // A walk that repeats a node contains a shorter cycle, which another search finds.
       if (cycle !== undefined && new Set(cycle.map(({ to }) => to)).size === cycle.length) best = cycle;
-      for (const edge of outgoing[node] ?? []) {
+      for (const edge of outgoing.get(node) ?? []) {
         const isClosing = isNonadjacent && closing(edge);
         const state = 2 * edge.to + Number(isClosing);
         if ((isClosing && isAfterClosing) || searchedFrom[state] === start) continue;
@@ -67,22 +67,16 @@ function pathTo<E>(last: Step<E>): E[] {
   return path.reverse();
 }
 
-function groupBy<E extends Edge>(size: number, edges: readonly E[], end: 'from' | 'to'): E[][] {
-  const groups = Array.from({ length: size }, (): E[] => []);
-  for (const edge of edges) groups[edge[end]]?.push(edge);
-  return groups;
-}
-
 /** Each node's strongly connected component (Kosaraju). Iterative, since paths have thousands of nodes. */
 function components(size: number, edges: readonly Edge[]): Int32Array {
-  const [outgoing, entering] = [groupBy(size, edges, 'from'), groupBy(size, edges, 'to')];
+  const [outgoing, entering] = [groupBy(edges, ({ from }) => from), groupBy(edges, ({ to }) => to)];
   const isVisited = new Uint8Array(size);
   const finished: number[] = [];
   for (let root = 0; root < size; root++) {
     const stack = isVisited[root] === 1 ? [] : [root];
     isVisited[root] = 1;
     for (let node = stack.at(-1); node !== undefined; node = stack.at(-1)) {
-      const next = outgoing[node]?.pop()?.to;
+      const next = outgoing.get(node)?.pop()?.to;
       if (next === undefined) finished.push(...stack.splice(-1));
       else if (isVisited[next] === 0) {
         isVisited[next] = 1;
@@ -96,7 +90,7 @@ function components(size: number, edges: readonly Edge[]): Int32Array {
     for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
       if (component[node] !== -1) continue;
       component[node] = root;
-      for (const { from } of entering[node] ?? []) stack.push(from);
+      for (const { from } of entering.get(node) ?? []) stack.push(from);
     }
   }
   return component;

@@ -2,9 +2,9 @@
  * Judges a history of the `kafka` workload, one log at a time. Offsets state the order of a log, so no
  * search is needed. They may have gaps, and a poll may stop early, but it may not skip a message.
  */
+import { groupBy } from '../../../base/group-by.ts';
 import type { RunFailure } from '../failure.ts';
 import { isDefiniteError, show, type Body } from '../protocol.ts';
-import { groupBy } from './keys.ts';
 import { failureAt, isOk, type Call } from './workload.ts';
 
 type Pair = readonly [offset: number, message: unknown];

@@ -1,17 +1,6 @@
 /** Helpers of the workloads that have many keys. */
 import type { SeededRandom } from '../../../base/random.ts';
 
-export function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key) ?? [];
-    group.push(item);
-    groups.set(key, group);
-  }
-  return groups;
-}
-
 /** `count` keys at a time. Each is written 1, 2, 3 … up to `writesMax`, and then replaced by a new one. */
 export function createKeyPool(random: SeededRandom, count: number, writesMax: number) {
   const slots = Array.from({ length: count }, (_, key) => ({ key, value: 0 }));

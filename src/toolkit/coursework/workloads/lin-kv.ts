@@ -4,6 +4,7 @@
  * Even keys are used as Maelstrom does: one at a time, for long, with the values 0 to 4. There the next
  * write hides a lost one. So odd keys get a few unique values each, and are then only read.
  */
+import { groupBy } from '../../../base/group-by.ts';
 import {
   casModel,
   checkLinearizable,
@@ -13,7 +14,6 @@ import {
 } from '../../consistency/index.ts';
 import type { RunFailure } from '../failure.ts';
 import { errorCodes, isDefiniteError, show, type Request } from '../protocol.ts';
-import { groupBy } from './keys.ts';
 import { anyValue, failureAt, isOk, noteOf, type Call, type Perform, type Workload } from './workload.ts';
 
 /** An odd key is written during this many operations of the plan. */

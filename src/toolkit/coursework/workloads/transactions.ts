@@ -1,4 +1,5 @@
 /** Transactions on registers or on lists, judged by the checker of `peerloom/consistency`. */
+import { groupBy } from '../../../base/group-by.ts';
 import type { RecordedTransaction } from '../../consistency/index.ts';
 import {
   checkTransactions,
@@ -9,7 +10,7 @@ import {
 } from '../../consistency/transactions/check.ts';
 import type { RunFailure } from '../failure.ts';
 import { clip, isDefiniteError, show, type Body, type Request } from '../protocol.ts';
-import { createKeyPool, groupBy } from './keys.ts';
+import { createKeyPool } from './keys.ts';
 import { failureAt, isOk, noteOf, type Call, type Workload } from './workload.ts';
 
 const keysPerFinalRead = 4;

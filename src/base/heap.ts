@@ -7,6 +7,10 @@ export class Heap<T> {
     this.#compare = compare;
   }
 
+  get size(): number {
+    return this.#items.length;
+  }
+
   /** The least element, which stays in the heap. */
   peek(): T | undefined {
     return this.#items[0];

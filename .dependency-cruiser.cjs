@@ -89,7 +89,7 @@ const PACKAGES = {
   'qr': 'ui app /signaling-server',
   '(temporal-polyfill|ical.js|chrono-node|windows-iana|tinykeys|dompurify|yaml)': 'app',
   'minisearch': 'app lab',
-  '(micromark[-a-z]*|[hm]d?ast-util-[-a-z]+|mammoth|numfmt|modern-tar|@rgrove|@zip.js)': 'app',
+  '(micromark[-a-z]*|[hm]d?ast-util-[-a-z]+|chardet|mammoth|numfmt|modern-tar|@rgrove|@zip.js)': 'app',
   '(selfsigned|@nats-io)': '/signaling-server',
   'pg': '/signaling-server/mailboxes/database',
 };

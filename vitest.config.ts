@@ -208,6 +208,7 @@ export default defineConfig({
             '@noble/hashes/legacy.js',
             '@rgrove/parse-xml',
             '@zip.js/zip.js/lib/zip-core-custom.js',
+            'chardet',
             'mammoth',
             'modern-tar',
             'numfmt',

@@ -14,7 +14,7 @@ test.each([
   ['UTF-8 with its mark', withMark([0xef, 0xbb, 0xbf], utf8('Café')), 'Café'],
   ['UTF-16 as Notepad writes it', withMark([0xff, 0xfe], encodedIn('utf-16le', 'Café 東京')), 'Café 東京'],
   ['UTF-16 of old Macs', withMark([0xfe, 0xff], encodedIn('utf-16be', 'Привет')), 'Привет'],
-  ['UTF-16 without a mark', encodedIn('utf-16le', 'Crème brûlée, 4 €'), 'Crème brûlée, 4 €'],
+  ['a log with colour codes', utf8('\x1b[1mdone\x1b[0m'), '\x1b[1mdone\x1b[0m'],
   ['no letters at all', new Uint8Array(), ''],
   ['line ends of Windows and of old Macs', utf8('a\r\nb\rc\n'), 'a\nb\nc\n'],
 ])('reads %s', (_name, bytes, text) => {
@@ -36,6 +36,8 @@ test.each([
   ['windows-1251', 'Привет, как дела? Это заметка о саде.'],
   ['windows-1250', 'Příliš žluťoučký kůň úpěl ďábelské ódy'],
   ['windows-1250', 'Zażółć gęślą jaźń, proszę bardzo'],
+  ['windows-1251', 'Иван,Bring the cake,2027-03-04'],
+  ['windows-1250', 'Małgorzata,Bring the cake,2027-03-04'],
   ['windows-1253', 'Καλημέρα, αυτό είναι ένα σημείωμα'],
   ['shift_jis', '今日は天気がいいです。買い物リスト'],
   ['gb18030', '今天天气很好,我们去公园。'],
@@ -50,7 +52,7 @@ test.each([
 
 describe('damaged input', () => {
   test('a few broken letters do not change the others', () => {
-    const bytes = utf8('Café, crème, thé, été, à, ça, où et Noël');
+    const bytes = utf8('Café, crème, thé, été, à, ça, où et Noël, déjà fêté');
     bytes[4] = 0xff;
     expect(decodeText(bytes)).toMatchObject({ type: 'text', isDamaged: true });
     expect(textOf(bytes)).toContain('crème, thé, été');

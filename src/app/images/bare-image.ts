@@ -4,6 +4,7 @@
  * file is parsed, and only the chunks that affect how the picture looks are kept.
  */
 import { concatBytes } from '../../base/bytes.ts';
+import { gifBlocks } from './gif-blocks.ts';
 import { imageInfo } from './image-info.ts';
 
 export interface BareImage {
@@ -23,6 +24,8 @@ export function bareImage(bytes: Uint8Array): BareImage | undefined {
       return webp(bytes);
     case 'image/jpeg':
       return jpeg(bytes);
+    case 'image/gif':
+      return gif(bytes);
     default:
       return undefined;
   }
@@ -122,3 +125,14 @@ function jpeg(bytes: Uint8Array): BareImage | undefined {
 }
 
 const isMarker = (byte: number): boolean => byte !== 0 && byte !== 0xff && !(byte >= 0xd0 && byte <= 0xd7);
+
+function gif(bytes: Uint8Array): BareImage | undefined {
+  const blocks = gifBlocks(bytes)?.filter(({ type }) => type !== 'notes');
+  return (
+    blocks && {
+      bytes: concatBytes(...blocks.map(block => block.bytes)),
+      isMoving: blocks.filter(({ type }) => type === 'frame').length > 1,
+      hadNotes: false,
+    }
+  );
+}

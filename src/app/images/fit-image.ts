@@ -62,11 +62,9 @@ async function readBitmap(file: Blob): Promise<ImageBitmap | undefined> {
 }
 
 async function fitted(source: Uint8Array, read: ImageBitmap): Promise<Shrunk> {
-  const film = isGif(source) ? await (await import('./moving-gif.ts')).movingGif(source) : undefined;
-  const bytes = film?.bytes ?? source;
-  const bare = bareImage(bytes);
+  const bare = bareImage(source);
   const scale = scaleOf(read);
-  const { width, height } = imageInfo(bytes) ?? read;
+  const { width, height } = imageInfo(source) ?? read;
   const edge = Math.max(width, height);
   const own =
     bare !== undefined && bare.bytes.length <= imageBytesMax && edge <= imageEdgeMax ? bare : undefined;
@@ -84,10 +82,8 @@ async function fitted(source: Uint8Array, read: ImageBitmap): Promise<Shrunk> {
   }
   const length = parts.reduce((sum, part) => sum + part.length, 0);
   if (isAsItIs && own.bytes.length <= length) return { ...kept, parts: [own.bytes] };
-  return { ok: true, parts, isStilled: film !== undefined || bare?.isMoving === true };
+  return { ok: true, parts, isStilled: bare?.isMoving === true };
 }
-
-const isGif = ([g, i, f]: Uint8Array): boolean => g === 0x47 && i === 0x49 && f === 0x46;
 
 function scaleOf({ width, height }: ImageBitmap): number {
   const [long, short] = [Math.max(width, height), Math.min(width, height)];

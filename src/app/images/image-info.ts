@@ -1,10 +1,12 @@
 /**
- * Reads a picture's header: which of our three formats it has, and its dimensions. A browser decodes whatever
+ * Reads a picture's header: which of our four formats it has, and its dimensions. A browser decodes whatever
  * it is given, and 256 KiB of one colour may be a billion pixels. So no picture is shown before its size is
  * known.
  */
+import { gifBlocks } from './gif-blocks.ts';
+
 export interface ImageInfo {
-  readonly type: 'image/png' | 'image/jpeg' | 'image/webp';
+  readonly type: 'image/png' | 'image/jpeg' | 'image/webp' | 'image/gif';
   readonly width: number;
   readonly height: number;
 }
@@ -16,9 +18,9 @@ export interface ImageInfo {
 export const isLong = ({ width, height }: Pick<ImageInfo, 'width' | 'height'>): boolean =>
   height > 2.5 * width;
 
-/** Undefined: the picture has none of the three formats, or is cut short. */
+/** Undefined: the picture has none of the four formats, or is cut short. */
 export function imageInfo(bytes: Uint8Array): ImageInfo | undefined {
-  return png(bytes) ?? webp(bytes) ?? jpeg(bytes);
+  return png(bytes) ?? webp(bytes) ?? jpeg(bytes) ?? gif(bytes);
 }
 
 const viewOf = (bytes: Uint8Array): DataView =>
@@ -70,4 +72,16 @@ function jpeg(bytes: Uint8Array): ImageInfo | undefined {
     at += 2 + view.getUint16(at + 2);
   }
   return undefined;
+}
+
+/** GIF89a, sections 18 and 20. Browsers enlarge the picture for a frame that reaches beyond it. */
+function gif(bytes: Uint8Array): ImageInfo | undefined {
+  const frames = gifBlocks(bytes)?.filter(({ type }) => type === 'frame') ?? [];
+  if (frames.length === 0) return undefined;
+  const extent = (screenAt: number, offsetAt: number): number =>
+    frames
+      .map(frame => viewOf(frame.bytes))
+      .map(view => view.getUint16(offsetAt, true) + view.getUint16(offsetAt + 4, true))
+      .reduce((a, b) => Math.max(a, b), viewOf(bytes).getUint16(screenAt, true));
+  return { type: 'image/gif', width: extent(6, 1), height: extent(8, 3) };
 }

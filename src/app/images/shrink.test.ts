@@ -1,10 +1,11 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { concatBytes, utf8 } from '../../base/bytes.ts';
 import { imageBytesMax, imageEdgeMax } from '../../base/limits.ts';
-import { SeededRandom } from '../../base/random.ts';
 import { imageInfo, isLong } from './image-info.ts';
 import { fitImage } from './fit-image.ts';
+import type { ImageStore } from './image-store.ts';
 import { shrink } from './shrink.ts';
+import { storePicture } from './store-picture.ts';
 
 type Draw = (context: CanvasRenderingContext2D, width: number, height: number) => void;
 
@@ -251,69 +252,44 @@ describe('animated pictures', () => {
       0x3b,
     ]);
   }
-  const framesOf = async (bytes: Uint8Array<ArrayBuffer>, type: string) => {
-    const decoder = new ImageDecoder({ data: bytes, type });
-    await decoder.tracks.ready;
-    const count = decoder.tracks.selectedTrack!.frameCount;
-    const dots: number[][] = [];
-    for (let frameIndex = 0; frameIndex < count; frameIndex++) {
-      const { image } = await decoder.decode({ frameIndex });
-      const context = new OffscreenCanvas(image.displayWidth, image.displayHeight).getContext('2d')!;
-      context.drawImage(image, 0, 0);
-      dots.push([...context.getImageData(0, 0, image.displayWidth, image.displayHeight).data]);
-      expect(image.duration).toBe(200_000);
-      image.close();
-    }
-    return { dots, plays: decoder.tracks.selectedTrack!.repetitionCount };
-  };
 
-  test('a GIF stays animated, in a format that pages show, pixel for pixel', async () => {
+  test('a small GIF is stored as it is, without comments or what follows its end', async () => {
     const pixels = (seed: number) => Array.from({ length: 30 * 20 }, (_, n) => (n * seed + (n >> 3)) % 4);
     const source = gif(30, 20, [pixels(1), pixels(3), pixels(7)]);
-    const { bytes, info, isStilled } = await shrunk(source, 'image/gif');
-    expect([info, isStilled]).toEqual([{ type: 'image/png', width: 30, height: 20 }, false]);
-    expect(await framesOf(bytes, 'image/png')).toEqual(await framesOf(source, 'image/gif'));
+    const comment = [0x21, 0xfe, 6, ...utf8('Berlin'), 0];
+    const noted = Uint8Array.from([...source.subarray(0, -1), ...comment, 0x3b, ...utf8('cropped')]);
+    const { bytes, info, isStilled } = await shrunk(noted, 'image/gif');
+    expect([info, isStilled]).toEqual([{ type: 'image/gif', width: 30, height: 20 }, false]);
+    expect(bytes).toEqual(source);
   });
 
-  const random = new SeededRandom('noise');
-  const noise = (length: number): number[] => Array.from({ length }, () => random.below(4));
+  test('a GIF is as large as its largest frame', () => {
+    const source = gif(300, 2, [Array.from({ length: 600 }, () => 1)]);
+    source.set([1, 0, 1, 0], 6);
+    expect(imageInfo(source)).toEqual({ type: 'image/gif', width: 300, height: 2 });
+  });
 
   test(
-    'a GIF that is too large is shrunk, and keeps its animation’s duration',
-    { tags: 'slow' },
-    async () => {
-      const frames = Array.from({ length: 24 }, () => noise(300 * 200));
-      const source = gif(300, 200, frames);
-      const { bytes, isStilled, info } = await shrunk(source, 'image/gif');
-      expect([isStilled, info.type]).toEqual([false, 'image/webp']);
-      expect(info.width).toBeGreaterThanOrEqual(100);
-      expect(info.width / info.height).toBeCloseTo(1.5, 1);
-      const decoder = new ImageDecoder({ data: bytes, type: 'image/webp' });
-      await decoder.tracks.ready;
-      const { frameCount } = decoder.tracks.selectedTrack!;
-      let durationMs = 0;
-      for (let frameIndex = 0; frameIndex < frameCount; frameIndex++) {
-        const { image } = await decoder.decode({ frameIndex });
-        durationMs += (image.duration ?? 0) / 1000;
-        image.close();
-      }
-      expect(frameCount).toBeGreaterThan(6);
-      expect(durationMs).toBe(24 * 200);
-    },
-  );
-
-  test(
-    'if the browser cannot encode WebP the picture becomes a still, and the user is told',
+    'a large GIF is attached, and stands still only where nothing can be attached',
     { tags: 'rest' },
     async () => {
-      withoutWebp();
-      const source = gif(
-        300,
-        200,
-        Array.from({ length: 24 }, () => noise(300 * 200)),
+      const frame = Array.from({ length: 300 * 200 }, (_, n) => n % 4);
+      const file = new Blob(
+        [
+          gif(
+            300,
+            200,
+            Array.from({ length: 9 }, () => frame),
+          ),
+        ],
+        { type: 'image/gif' },
       );
-      const { isStilled, info } = await here(source);
-      expect([isStilled, info.width]).toEqual([true, 300]);
+      const [report, attach] = [vi.fn(), vi.fn()];
+      const taker = { imageStore: { put: () => 'address' } as unknown as ImageStore, report };
+      expect(await storePicture(file, 'wave.gif', taker, attach)).toBeUndefined();
+      expect([attach.mock.calls, report.mock.calls]).toEqual([[[]], []]);
+      expect(await storePicture(file, 'wave.gif', taker)).toEqual(['address']);
+      expect(report).toHaveBeenCalledWith(expect.stringContaining('stands still'));
     },
   );
 

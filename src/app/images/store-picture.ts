@@ -11,16 +11,20 @@ export interface PictureTaker {
   readonly report: (message: string) => void;
 }
 
-/** The addresses of its parts, from the top; undefined: it was not accepted. */
+/** The addresses of its parts, from the top; undefined: it was not accepted, or `attach` was called. */
 export async function storePicture(
   file: Blob,
   name: string,
   { imageStore, report: say }: PictureTaker,
-  tooLarge?: () => void,
+  attach?: () => void,
 ): Promise<readonly string[] | undefined> {
   const shrunk = await shrink(file);
-  if (!shrunk.ok && shrunk.reason === 'too-large' && tooLarge !== undefined) {
-    tooLarge();
+  // A large GIF keeps moving as a file, which a page shows in place.
+  const isTooLarge = shrunk.ok
+    ? shrunk.isStilled && file.type === 'image/gif'
+    : shrunk.reason === 'too-large';
+  if (isTooLarge && attach !== undefined) {
+    attach();
     return undefined;
   }
   const problem = problemOf(name, file.type, shrunk);

@@ -4,6 +4,7 @@
  * document when the last one is written, so at most one is in flight.
  */
 import type { DocumentId } from '../../base/ids.ts';
+import { fileIdIn } from '../../space/files/address.ts';
 import type { FromFile } from '../clipboard/formatted.ts';
 import { addDocument, readCatalogue, removeDocument } from '../../workspace/model/catalogue.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -350,8 +351,12 @@ export class Delivery {
         continue;
       }
       const addresses = await this.#picture(piece);
-      if (addresses.length === 0) unreadable++;
-      parts.push(addresses.length === 0 ? piece.instead : linesOf(piece.label, addresses));
+      const [first] = addresses;
+      if (first === undefined) {
+        unreadable++;
+        parts.push(piece.instead);
+      } else if (fileIdIn(first) === undefined) parts.push(linesOf(piece.label, addresses));
+      else parts.push(`[${piece.label || labels.file}](${first})`);
     }
     const text = parts.join('');
     await writePage(session, documentId, text);
@@ -378,15 +383,17 @@ export class Delivery {
   }
   async #add(path: string): Promise<{ readonly address: string } | { readonly reason: Reason }> {
     const answer = await this.#ask({ type: 'file', source: path });
-    const files = await this.#options.session.files();
     if (answer.type !== 'file' || answer.file === undefined) return { reason: 'unreadable' };
     if (typeof answer.file === 'string') return { reason: answer.file };
-    const { signal } = this.#stopped;
+    return this.#addFile(answer.file, path.slice(path.lastIndexOf('/') + 1));
+  }
+  async #addFile(
+    file: Blob,
+    name: string,
+  ): Promise<{ readonly address: string } | { readonly reason: Reason }> {
+    const files = await this.#options.session.files();
     try {
-      const { address } = await files.add(answer.file, {
-        name: path.slice(path.lastIndexOf('/') + 1),
-        signal,
-      });
+      const { address } = await files.add(file, { name, signal: this.#stopped.signal });
       return { address };
     } catch (error) {
       if (!(error instanceof FileFailure)) throw error;
@@ -394,14 +401,20 @@ export class Delivery {
     }
   }
 
+  /** The addresses of its parts, or that of its file. None if it cannot be read. */
   async #picture({ source }: PictureInText): Promise<readonly string[]> {
     const known = this.#stored.get(source);
     if (known !== undefined) return known;
     const answer = await this.#ask({ type: 'picture', source });
     const file = answer.type === 'picture' ? answer.picture : undefined;
     const shrunk = file && (await shrink(file));
-    const addresses: string[] = [];
-    for (const part of shrunk?.ok === true ? shrunk.parts : []) {
+    // A large GIF keeps moving as a file, which a page shows in place.
+    const isLargeGif =
+      file && shrunk?.ok === true && shrunk.isStilled && (await file.slice(0, 3).text()) === 'GIF';
+    const name = /\.gif$/i.test(source) ? source.slice(source.lastIndexOf('/') + 1) : `${labels.file}.gif`;
+    const added = isLargeGif ? await this.#addFile(file, name) : undefined;
+    const addresses = added && 'address' in added ? [added.address] : [];
+    for (const part of shrunk?.ok === true && addresses.length === 0 ? shrunk.parts : []) {
       addresses.push(this.#imageStore.put(part));
       await pause();
     }

@@ -110,7 +110,7 @@ const featuresOff = [
 
 /**
  * The flags every launch gets: no calls home, no QUIC (it delays the first request on closed
- * networks), and no sandbox, which cannot start as root or without user namespaces. Only
+ * networks), no hinting (the machine's settings would change the widths of text), and no sandbox, which cannot start as root or without user namespaces. Only
  * our own pages are loaded, and Playwright does the same by default. `alsoOff`:
  * further features, since only one list counts.
  * @param {readonly string[]} [alsoOff]
@@ -123,6 +123,7 @@ export function launchArgs(alsoOff = []) {
     '--disable-component-update',
     '--disable-sync',
     '--disable-quic',
+    '--font-render-hinting=none',
     '--no-first-run',
     `--disable-features=${[...featuresOff, ...alsoOff].join(',')}`,
   ];

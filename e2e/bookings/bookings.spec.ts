@@ -1,4 +1,5 @@
 /** Bookings: what must be decided once, by a group of devices that come and go. */
+import { atRest } from '../../src/app/testing/at-rest.ts';
 import { Booker, bookers, errorsOf, five, leaderOf, sidesOf, split } from './booking.ts';
 import { soonStable } from './group-tuning.ts';
 import { expect, test } from '../support/test.ts';
@@ -212,6 +213,7 @@ test('seats and tickets, by keyboard, on a phone as well @slow', async ({ browse
   }
   await expect(page.getByRole('button', { name: 'Join waiting list: Raffle' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Sign up: Raffle' })).toHaveCount(0);
+  await bo.page.evaluate(atRest);
   const width = await bo.page.evaluate(() => document.documentElement.scrollWidth);
   expect(width).toBeLessThanOrEqual(390);
   expect(errorsOf([ana, bo])).toEqual([]);

@@ -1,11 +1,13 @@
 /** What members and guests see on a phone of 360 px, where longer languages run out of room first. */
 import type { Locator, Page } from '@playwright/test';
+import { atRest } from '../../src/app/testing/at-rest.ts';
 import { addDates, button, choose, look, makeLink, member, phone } from './guest-screens.ts';
 import { expect, test } from '../support/test.ts';
 
 const narrow = { width: 360, height: 740 };
 
 async function boxOf(locator: Locator) {
+  await locator.page().evaluate(atRest);
   const box = await locator.boundingBox();
   if (box === null) throw new Error('The element is not drawn.');
   return { ...box, right: box.x + box.width, bottom: box.y + box.height };
@@ -15,7 +17,7 @@ async function expectRepliesBesideDates(guest: Page): Promise<void> {
   for (const row of await guest.locator('.date').all()) {
     const text = await boxOf(row.locator('.lines'));
     const replies = await boxOf(row.getByRole('radiogroup'));
-    expect(replies.x).toBeGreaterThanOrEqual(text.right);
+    expect(replies.x).toBeGreaterThan(text.right - 1);
     expect(replies.y).toBeLessThan(text.bottom);
     expect(replies.right).toBeLessThanOrEqual((await boxOf(row)).right);
     for (const reply of await row.getByRole('radiogroup').locator('label').all())

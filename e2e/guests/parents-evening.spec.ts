@@ -201,7 +201,7 @@ test('a poll keeps unsent ticks, counts “none of these”, and takes an answer
 
   const pia = await phone(browser, await makeLink(page, 'Outing'));
   await pia.getByLabel('Your name').fill('Pia');
-  await expect(button(pia, 'Send')).toBeInViewport({ ratio: 1 });
+  await expect(button(pia, 'Send')).toBeInViewport({ ratio: 0.99 });
   await button(pia, 'Send').tap();
   await expect(main(pia)).toContainText('Choose an answer');
   await pia.getByLabel('Zoo').check();

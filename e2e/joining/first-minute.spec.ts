@@ -1,5 +1,6 @@
 /** What a newcomer meets first: starting with a poll, Share, the name prompt, and joining. */
 import type { Browser, Page } from '@playwright/test';
+import { atRest } from '../../src/app/testing/at-rest.ts';
 import { allowPageError } from '../support/page-errors.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
@@ -41,6 +42,7 @@ test('nine presses copy a guest link for a poll of three dates, and answering mo
   await expect(page.getByRole('dialog')).toContainText('Guests see the latest version');
   await button(page, 'Close').tap();
 
+  await page.evaluate(atRest);
   const rows = page.locator('.dates li');
   const layout = () =>
     rows.evaluateAll(all => all.map(row => [row.getAttribute('data-key'), row.getBoundingClientRect().top]));
@@ -149,6 +151,7 @@ test('a dialog’s buttons stay above a keyboard that covers the page, as on iOS
     Object.defineProperty(visualViewport, 'height', { value: 420 });
     visualViewport!.dispatchEvent(new Event('resize'));
   });
+  await page.evaluate(atRest);
   const { y, height } = (await button(page, 'Add 1 date').boundingBox())!;
   expect([y > 0, y + height <= 420]).toEqual([true, true]);
 });

@@ -19,7 +19,7 @@ async function teach(page: Page, url: string, id: string): Promise<void> {
   await expect(page.getByText('Step 1 of')).toBeVisible();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(storyOf(id).title);
   for (const _ of setup.slice(1)) await button(page, 'Next').click();
-  await expect(page.getByRole('group', { name: question })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('group', { name: question })).toBeInViewport({ ratio: 0.99 });
   await expect(verdict(page)).toHaveText('');
   await button(page, answers.find(({ isRight }) => isRight)!.words).click();
   await expect(page.getByText('Right.')).toBeVisible();

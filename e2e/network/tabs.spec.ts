@@ -1,4 +1,5 @@
 /** Several tabs of one browser: they sync without a server, keep their switch, and are told apart. */
+import { atRest } from '../../src/app/testing/at-rest.ts';
 import { expect, test } from '../support/test.ts';
 import { allEqual, Writer } from '../support/writer.ts';
 
@@ -127,6 +128,7 @@ test('the network view of two devices fits 1366 × 650 without scrolling @rest',
   await ana.openNetworkView();
   await expect(rowsOf(ana, /^Role, term/)).toHaveText(['You', 'Bo']);
   await expect(ana.networkView.getByRole('slider')).toBeVisible();
+  await ana.page.evaluate(atRest);
   const overflows = await ana.networkView
     .locator('.column')
     .evaluateAll(all =>

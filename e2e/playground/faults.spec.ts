@@ -1,4 +1,5 @@
 /** The playground's faults and verdicts. */
+import { atRest } from '../../src/app/testing/at-rest.ts';
 import type { DocumentId } from '../../src/base/ids.ts';
 import { axeSource, faultsOf } from '../support/axe.ts';
 import { allowPageError } from '../support/page-errors.ts';
@@ -138,6 +139,7 @@ test('a phone shows one device at a time, and the page has no accessibility faul
   await expect(page.getByRole('article')).toHaveCount(1);
   await page.getByRole('navigation', { name: 'Devices' }).getByRole('button', { name: 'Cleo' }).click();
   await expect(page.getByRole('article')).toHaveAccessibleName('Cleo');
+  await page.evaluate(atRest);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(375);
   expect(await faultsOf(page, 'playground')).toEqual([]);
 });

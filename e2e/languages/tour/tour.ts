@@ -7,6 +7,7 @@ import {
   type Page,
   type Request,
 } from '@playwright/test';
+import { atRest } from '../../../src/app/testing/at-rest.ts';
 import { Writer } from '../../support/writer.ts';
 import { layoutFaults } from './layout-faults.ts';
 import { inLanguage, pseudo, servePseudoLanguage } from './pseudo-language.ts';
@@ -126,6 +127,7 @@ export class Tour {
     const { language, width, faults, components } = this.run;
     await shown?.waitFor();
     await this.#settle();
+    await this.page.evaluate(atRest);
     const read = await readScreen(this.page);
     const found = [
       ...(language === 'pseudo' ? read.untranslated.map(text => `untranslated: ${text.trim()}`) : []),

@@ -58,7 +58,7 @@ const plainView: View = {};
 const frameMaxMs = 100;
 const restMs = 200;
 /** For a projector the page is laid out in at least this size, and enlarged to fill the screen. */
-const wallSize = { width: 740, height: 555 };
+const wallSize = { width: 700, height: 525 };
 
 @customElement('lab-page')
 export class LabPage extends LitElement {

@@ -66,12 +66,11 @@ test.each([
     ...told.renderRoot.querySelectorAll('h1, legend, [aria-live] p, .guess button'),
     ...lab.renderRoot.querySelector('lab-transport')!.renderRoot.querySelectorAll('output'),
     ...map.renderRoot.querySelectorAll('.name'),
-  ].map(element => {
-    const scale = element.getBoundingClientRect().width / (element as HTMLElement).offsetWidth;
-    return Number.parseFloat(getComputedStyle(element).fontSize) * scale;
-  });
-  expect(Math.min(...heights)).toBeGreaterThan(height / 40);
-  expect(lab.renderRoot.querySelector('main')!.getBoundingClientRect().right - 1).toBeLessThanOrEqual(width);
+  ].map(element => Number.parseFloat(getComputedStyle(element).fontSize));
+  const main = lab.renderRoot.querySelector('main')!;
+  // The scale as it is set. One from the width of a word would depend on how that width is rounded.
+  expect(Math.min(...heights) * Number(getComputedStyle(main).scale)).toBeGreaterThan(height / 40);
+  expect(Math.round(main.getBoundingClientRect().right)).toBeLessThanOrEqual(width + 1);
 });
 
 test(

@@ -580,7 +580,7 @@ test('times are equal buttons below their name, two in a row on a phone, and a n
   expect(page.getByRole('heading', { level: 3 }).elements().map(textOf)).toEqual(['Bar', 'Gate']);
   const boxes = buttons.elements().map(button => button.getBoundingClientRect());
   expect(boxes).toHaveLength(6);
-  expect(new Set(boxes.map(({ width }) => Math.round(width))).size).toBe(1);
+  for (const { width } of boxes) expect(Math.abs(width - boxes[0]!.width)).toBeLessThan(1);
   expect(Math.min(...boxes.map(({ height }) => height))).toBeGreaterThanOrEqual(44);
   expect([boxes[1]?.top, boxes[1]?.height]).toEqual([boxes[0]?.top, boxes[0]?.height]);
   expect(textOf(tileOf(buttons.last().element()))).toBe('22:00–02:00 next day Gate 2 of 2 free · Sign up');

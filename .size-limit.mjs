@@ -36,7 +36,7 @@ async function ofExport(library, name, kB) {
 
 export default [
   ofApp('first editable page', firstPage, 361),
-  ofApp('offline copy', offlineCopy, 1800),
+  ofApp('offline copy', offlineCopy, 1830),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 270),
   ...catalogues.map(file => ofApp(file, [file], 46)),
   ofApp('Lab', lab, 1470),

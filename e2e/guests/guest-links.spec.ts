@@ -4,7 +4,6 @@ import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { createSignalingServer } from '../../signaling-server/server.ts';
 import { GuestClient } from '../../src/guests/client.ts';
 import { decodeFragment } from '../../src/services/guest-links/keys.ts';
 import { aesGcm } from '../../src/space/web/aes-gcm.ts';
@@ -14,7 +13,6 @@ import { askToRemove, pressAndFollow, unfold } from '../access/access-screens.ts
 import { Booker } from '../bookings/booking.ts';
 import {
   ask,
-  askOnReleasedPage,
   button,
   cancel,
   choose,
@@ -24,11 +22,8 @@ import {
   main,
   makeLink,
   member,
-  ownBookings,
   phone,
 } from './guest-screens.ts';
-import { releasedPath } from '../released/unpack.ts';
-import { freePort } from '../support/server.ts';
 import { expect, test as base } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 import type { PollContent } from '../../src/services/guest-links/view.ts';
@@ -223,17 +218,12 @@ test('with an always-on copy the last place is decided without the organiser @sl
   await expect(main(quin)).toContainText('Taken');
 });
 
-test('200 guests behind one address count once, for two members and a tab of c55d35de @slow', async ({
+test('200 guests behind one address count once, for two members @slow', async ({
   browser,
   startServer,
   folder,
 }) => {
-  const ports = [await freePort(), await freePort()] as const;
-  const origins = ports.map(port => `http://localhost:${String(port)}`);
-  const server = await startServer(
-    ['--mailboxes', folder, ...origins.flatMap(origin => ['--origin', origin])],
-    ports[0],
-  );
+  const server = await startServer(['--mailboxes', folder]);
   const ana = await member(browser, server.url, 'Ana');
   await makePoll(ana);
   const link = await makeLink(ana.page, 'Party');
@@ -274,20 +264,6 @@ test('200 guests behind one address count once, for two members and a tab of c55
   await expectAll(guests, 'received');
   expect(JSON.stringify(guests[0]?.view)).not.toContain('Parent');
   expect(server.warned).toBe('');
-  await bo.page.close();
-
-  const released = await createSignalingServer({
-    distDir: releasedPath('c55d35de', 'app'),
-    port: ports[1],
-    also: [server.url.replace('http', 'ws')],
-  });
-  try {
-    const old = await member(browser, `${origins[1]!}/s${new URL(invitation).hash}`, 'Old');
-    await old.go('Party');
-    await expect(old.page.locator('ws-poll .sum')).toHaveText(totals);
-  } finally {
-    await released.close();
-  }
 });
 
 test('a moved date asks members and guests again, a cut connection stays a partition, and a new access list names the guest links that it revokes @slow', async ({
@@ -474,37 +450,18 @@ test('a father answers for two, a member is led to the app, and the chosen date 
   await comesToSay(dad, 'This link has ended');
 });
 
-for (const commit of ['a7ae960a', 'faf9f73f', '755f7a18'])
-  test(
-    `a guest on the guest page of release ${commit} is confirmed, keeps her place on the current one, and sees its change`,
-    { tag: commit === '755f7a18' ? '@rest' : '@slow' },
-    async ({ browser, startServer, folder }, info) => {
-      const ana = await member(browser, (await startServer(['--mailboxes', folder])).url, 'Ana');
-      const link = await makeShifts(ana);
-      const pia = await phone(browser, 'about:blank');
-      await pia.route(/guest\.html|assets/, route =>
-        route.fulfill({ path: join(releasedPath(commit, 'app'), new URL(route.request().url()).pathname) }),
-      );
-      await pia.goto(link);
-      await askOnReleasedPage(pia, 'Pia', 'Grill');
-      await expect(main(pia)).toContainText('Confirmed.');
-      await pia.unrouteAll();
-      await comesToSay(pia, 'Copy my link');
-      const askedMs = performance.now();
-      await button(pia, /^Book: Cakes/).tap();
-      await button(pia, 'Request it anyway').tap();
-      await expect(ownBookings(pia).getByText('Confirmed', { exact: true })).toHaveCount(2);
-      info.annotations.push({
-        type: 'confirmed after ms',
-        description: (performance.now() - askedMs).toFixed(0),
-      });
-      await choose(ana.page, /Grill.*: more/, 'Delete');
-      await expect(ana.page.getByRole('dialog')).toContainText(
-        'Guests see it only when they open their link',
-      );
-      await button(ana.page, 'Delete it').click();
-      await comesToSay(pia, 'is no longer offered');
-      await expect(main(pia)).toContainText('Grill');
-      await look(pia, 'guest-deleted');
-    },
-  );
+test('a guest whose booked slot is deleted is told so, with its title @rest', async ({
+  browser,
+  plainServer,
+}) => {
+  const ana = await member(browser, plainServer.url, 'Ana');
+  const pia = await phone(browser, await makeShifts(ana));
+  await ask(pia, 'Pia', 'Grill');
+  await expect(main(pia)).toContainText('Confirmed');
+  await choose(ana.page, /Grill.*: more/, 'Delete');
+  await expect(ana.page.getByRole('dialog')).toContainText('Guests see it only when they open their link');
+  await button(ana.page, 'Delete it').click();
+  await comesToSay(pia, 'is no longer offered');
+  await expect(main(pia)).toContainText('Grill');
+  await look(pia, 'guest-deleted');
+});

@@ -1,6 +1,5 @@
 /** The guests' page on phones, from an empty browser: a festival, a potluck and a season of a boat. */
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import {
   addDates,
@@ -10,17 +9,13 @@ import {
   cancel,
   choose,
   comesToSay,
-  invitationOf,
   look,
   main,
-  makeLink,
   member,
-  releasedMember,
   ownBookings,
   phone,
   slot,
 } from './guest-screens.ts';
-import { releasedPath } from '../released/unpack.ts';
 import { expect, test } from '../support/test.ts';
 import { openShareOptions } from '../support/writer.ts';
 
@@ -162,25 +157,22 @@ test('[GUEST20] a potluck: guests see the replies of those who were told that re
     { Date$: '2038-06-12', Names: 'Salad, Dessert', From$: '18:00', To$: '22:00', Places: '4' },
     2,
   );
-  await askQuestion(ana, 'What will you bring?', true);
+  await askQuestion(ana, 'What will you bring?', false);
   const link = await shareLink(ana, async () => {
     await openShareOptions(ana);
     await ana.getByLabel('Show everyone’s names').check();
   });
 
-  // A page of 1.3 promises privacy.
-  const old = await phone(browser, 'about:blank');
-  await old.route(/guest\.html|assets/, route =>
-    route.fulfill({
-      path: join(releasedPath('755f7a18', 'app'), new URL(route.request().url()).pathname),
-    }),
-  );
-  await old.goto(link);
-  await old.getByLabel('Your name').fill('Leo');
-  await slot(old, 'Salad').tap();
-  await old.getByLabel('What will you bring?').fill('A secret');
-  await old.keyboard.press('Enter');
-  await expect(main(old)).toContainText('Confirmed.');
+  // Leo is promised privacy.
+  const leo = await phone(browser, link);
+  await ask(leo, 'Leo', 'Salad', 'A secret');
+  await expect(main(leo)).toContainText('Confirmed');
+  await askQuestion(ana, 'What will you bring?', true);
+  await expect(async () => {
+    await leo.reload();
+    await slot(leo, 'Dessert').tap();
+    await expect(dialog(leo)).toContainText('Everyone with this link sees your reply.', { timeout: 2000 });
+  }).toPass();
 
   const pia = await phone(
     browser,
@@ -221,8 +213,7 @@ test('[GUEST20] a potluck: guests see the replies of those who were told that re
   await expect(slot(stranger, 'Salad')).toContainText(/Leo\s+Pia: Lentils <b>& feta<\/b>/);
   await expect(main(stranger)).not.toContainText(/A secret|seven days/);
   await look(stranger, 'potluck');
-  await old.unrouteAll();
-  await comesToSay(old, 'A secret');
+  await comesToSay(leo, 'A secret');
 
   await ana.evaluate(() => void (window.print = () => undefined));
   await choose(ana, 'Sheet options', 'Print a page for each day');
@@ -320,32 +311,4 @@ test('[GUEST26] a date poll starts in the organiser’s language, and a guest ch
   await guest.getByLabel('Language').selectOption('es');
   await expect(guest.getByLabel('Tu nombre')).toBeVisible();
   await look(guest, 'poll-narrow-es');
-});
-
-test('[GUEST23] a tab of release faf9f73f may answer a waitlisted guest with Taken, and leaves a promoted one alone @slow', async ({
-  browser,
-  plainServer,
-}) => {
-  const ana = await member(browser, plainServer.url, 'Ana');
-  await ana.makeSheet('Shifts');
-  await ana.offer('Grill');
-  const link = await makeLink(ana.page, 'Shifts');
-  const leo = await phone(browser, link);
-  await ask(leo, 'Leo', 'Grill');
-  await expect(main(leo)).toContainText('Confirmed');
-  const waiting = [];
-  for (const name of ['Una', 'Ivy']) {
-    const page = await phone(browser, link);
-    await ask(page, name, 'Grill');
-    await expect(main(page)).toContainText('On the waiting list');
-    waiting.push(page);
-  }
-  const [una, ivy] = waiting as [Page, Page];
-  await cancel(leo, 'Grill');
-  await comesToSay(una, 'Confirmed');
-  const old = await releasedMember(browser, 'faf9f73f', await invitationOf(ana), 'Bo');
-  await old.go('Shifts');
-  await comesToSay(ivy, 'Taken');
-  for (const one of [old, ana]) await expect(one.slot('Grill').locator('.owner')).toContainText('Una');
-  await comesToSay(una, 'Confirmed');
 });

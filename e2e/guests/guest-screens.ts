@@ -6,7 +6,6 @@ import { axeSource, faultsOf } from '../support/axe.ts';
 import { Booker } from '../bookings/booking.ts';
 import { expect } from '../support/test.ts';
 import { openShareOptions, Writer } from '../support/writer.ts';
-import { releasedPath } from '../released/unpack.ts';
 
 const berlin = { timezoneId: 'Europe/Berlin', reducedMotion: 'reduce' } as const;
 export const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
@@ -71,12 +70,6 @@ export async function ask(guest: Page, name: string, title: string, reply?: stri
   await expect(guest.locator('.booking')).toHaveCount(before + 1);
   await expect(guest.locator('[aria-busy=true]')).toHaveCount(0);
 }
-/** Pages up to 1.3 take the name first. */
-export async function askOnReleasedPage(guest: Page, name: string, title: string): Promise<void> {
-  await guest.locator('#name').fill(name);
-  await slot(guest, title).tap();
-  await expect(main(guest)).toContainText(/Sent\.|Confirmed\./);
-}
 /** It works in every language. */
 export async function cancel(guest: Page, title: string): Promise<void> {
   await guest.locator('.booking', { hasText: title }).first().tap();
@@ -127,21 +120,4 @@ export async function invitationOf({ page, writer }: Booker): Promise<string> {
   await button(page, 'Share').click();
   await page.getByRole('radio', { name: 'The whole space' }).check();
   return takeLink(writer);
-}
-
-/** A member whose tab runs the released app in `archive`. */
-export async function releasedMember(
-  browser: Browser,
-  archive: string,
-  url: string,
-  name: string,
-): Promise<Booker> {
-  const context = await browser.newContext({ ...berlin, serviceWorkers: 'block' });
-  const app = releasedPath(archive, 'app');
-  await context.route(/\/assets\//, route =>
-    route.fulfill({ path: join(app, new URL(route.request().url()).pathname) }),
-  );
-  await context.route(/\/s?$/, route => route.fulfill({ path: join(app, 'index.html') }));
-  await context.grantPermissions(['local-network-access']);
-  return new Booker(await Writer.open(context, url, name), name);
 }

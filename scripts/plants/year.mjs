@@ -124,7 +124,7 @@ const plants = [
     'a clock that is ahead cancels a guest’s booking',
     'src/guests/members/sheet.ts',
     ['!expired.has(slotOf(request))', '!isPast(slotOf(request) ?? {}, nowMs)'],
-    [' && !isKept(name, resource)', ''],
+    [' && !readIsKept(guest, name, byResource.get(resource))', ''],
   ),
   plant('closed-sheet-takes-requests', 0, 'a page books although sign-up is closed', 'src/guests/client.ts', [
     'this.isSignUpClosed ||',

@@ -33,7 +33,6 @@ import {
   type GuestStorage,
   type ShownRequest,
 } from './person.ts';
-import { repliesFor } from '../services/guest-links/question-replies.ts';
 import { RequestQueue } from '../services/guest-links/queue.ts';
 import {
   fitsInbox,
@@ -72,17 +71,20 @@ function checked(draft: GuestAnswer): GuestAnswer | undefined {
   return answer && fitsInbox(answer) ? answer : undefined;
 }
 
+const withReply = ({ own }: GuestPerson, since: number, reply: SheetReply) => ({
+  questionReplies: { ...own.questionReplies, [since]: reply },
+});
+
 function withRequest(
   person: GuestPerson,
   request: Omit<GuestRequest, 'since'>,
   reply: SheetReply,
-): Pick<GuestAnswer, 'requests' | 'replies'> {
+): Pick<GuestAnswer, 'requests' | 'questionReplies'> {
   const since = person.answer.revision + 1;
   const requests = [...person.requests.filter(stands), { ...request, since }];
-  return {
-    requests,
-    replies: repliesFor(requests, person.own, new Map(reply.text === '' ? [] : [[since, reply]])),
-  };
+  return reply.text === ''
+    ? { requests, questionReplies: person.own.questionReplies }
+    : { requests, ...withReply(person, since, reply) };
 }
 
 export class GuestClient {
@@ -204,7 +206,7 @@ export class GuestClient {
       this.isSignUpClosed || this.exhausted ? undefined : withRequest(person, { ...request, view }, reply),
     );
   }
-  /** The requests stay as they are, so no version of a writer cancels one. */
+  /** The requests stay as they are. */
   changeReply(
     name: string,
     { since }: GuestRequest,
@@ -212,20 +214,12 @@ export class GuestClient {
     person = this.person,
   ): Promise<boolean> {
     return this.#change(person, name, () =>
-      person.isOutOfChanges
-        ? undefined
-        : { replies: repliesFor(person.answer.requests, person.own, new Map([[since, reply]])) },
+      person.isOutOfChanges ? undefined : withReply(person, since, reply),
     );
   }
   /** Whether `changeReply` has room for this reply. */
-  fitsChangedReply(
-    name: string,
-    { since }: GuestRequest,
-    reply: SheetReply,
-    { answer, own }: GuestPerson,
-  ): boolean {
-    const replies = repliesFor(answer.requests, own, new Map([[since, reply]]));
-    return checked({ ...answer, name, replies }) !== undefined;
+  fitsChangedReply(name: string, { since }: GuestRequest, reply: SheetReply, person: GuestPerson): boolean {
+    return checked({ ...person.answer, name, ...withReply(person, since, reply) }) !== undefined;
   }
   rename(name: string, person: GuestPerson): Promise<boolean> {
     return this.#change(person, name, () => (person.isOutOfChanges ? undefined : {}));
@@ -235,7 +229,7 @@ export class GuestClient {
       const requests = person.requests.filter(
         one => stands(one) && requestKeyOf(one) !== requestKeyOf(request),
       );
-      return { requests, replies: repliesFor(requests, person.own) };
+      return { requests };
     });
   }
   get isSignUpClosed(): boolean {
@@ -250,7 +244,10 @@ export class GuestClient {
     const view = this.view?.sequence;
     const changed = withRequest(person, { item: '0'.repeat(16), place: 0xffff, view, waits: true }, reply);
     const atMs = this.#ports.wallMs?.();
-    return checked({ ...changed, name, view, atMs, revision: person.answer.revision + 1 }) !== undefined;
+    return (
+      checked({ ...changed, replies: {}, name, view, atMs, revision: person.answer.revision + 1 }) !==
+      undefined
+    );
   }
 
   #change(
@@ -265,11 +262,9 @@ export class GuestClient {
       const { view } = this;
       const revision = person.answer.revision + 1;
       const changed = change();
-      // Writers of 1.2 read one view for all requests, so it is that of the earliest which they may lack.
-      const isPending = person.requests.some(({ state }) => state === 'unsent' || state === 'sent');
-      const seen = isPending ? person.own.view : shown?.sequence;
       const atMs = view?.content.kind === 'sheet' ? this.#ports.wallMs?.() : undefined;
-      const answer = changed && checked({ ...person.answer, ...changed, revision, name, view: seen, atMs });
+      const answer =
+        changed && checked({ ...person.answer, ...changed, revision, name, view: shown?.sequence, atMs });
       // A paused view has no receipts to continue from.
       if (answer === undefined || view === undefined || view.content.kind === 'paused') return false;
       this.#loadPeople(view, person);
@@ -385,7 +380,7 @@ export class GuestClient {
     for (const keyOf of [answersKeyOf, draftKeyOf]) storage.delete(keyOf(this.#link));
   }
 
-  /** Reads them again, since another tab may have added some. The first has the key that 1.1 reads. */
+  /** Reads them again, since another tab may have added some. The first has a storage key of its own. */
   #loadPeople({ subject }: View, added: GuestPerson | undefined): void {
     const { storage } = this.#ports;
     const firstKey = `peerloom/guest/seed/${subject}`;

@@ -646,7 +646,7 @@ test(
       shiftsId,
       async ({ ana, pia, settle }) => {
         const name = '寿'.repeat(guestLimits.nameLength);
-        const reply = { text: 'x'.repeat(31), isShared: false };
+        const reply = { text: '寿'.repeat(100), isShared: false };
         while (pia.fitsReply(name, reply))
           expect(await pia.book(name, itemsOf(pia)[2]!, 0, reply)).toBe(true);
         const expected = pia.requests.map(() => reply.text);
@@ -660,7 +660,8 @@ test(
               .keys()
               .map(requestId => replyOf(document, requestId)),
           ).toEqual(expected);
-          await pia.reply('Pia', {});
+          pia.person.remember({ ...pia.person.own, questionReplies: undefined });
+          await pia.rename('Pia', pia.person);
         }
       },
       30,

@@ -189,11 +189,11 @@ const limits: Record<string, () => Promise<unknown>> = {
 
   'one guest’s replies to the question': withLink(shiftsId, {}, async club => {
     const { pia, settle } = club;
-    const reply = { text: 'x'.repeat(guestLimits.replyLength), isShared: true };
-    for (let n = 0; n < 5; n++) expect(await book(pia, reply)).toBe(true);
+    const reply = { text: '寿'.repeat(guestLimits.replyLength), isShared: true };
+    for (let n = 0; n < 17; n++) expect(await book(pia, reply)).toBe(true);
     expect([pia.fitsReply('Pia', reply), await book(pia, reply)]).toEqual([false, false]);
     await settle();
-    await expectCancellable(club, 5);
+    await expectCancellable(club, 17);
   }),
 
   'what guests see of a sheet': withLink(shiftsId, {}, async club => {

@@ -12,7 +12,6 @@ import {
 } from '../services/guest-links/answer.ts';
 import { derive, type LinkKeys, type Tools } from '../services/guest-links/keys.ts';
 import { guestLimits } from '../services/guest-links/limits.ts';
-import { decodeReplies, repliesFor } from '../services/guest-links/question-replies.ts';
 import { guestIdOf } from '../services/guest-links/encrypted-answer.ts';
 import {
   labelIn,
@@ -86,11 +85,9 @@ export class GuestPerson {
     return {
       revision: receipt.revision,
       name: own.name,
-      // A receipt never has the replies to a sheet's question.
-      replies:
-        view?.content.kind === 'sheet'
-          ? repliesFor(receipt.requests ?? [], own)
-          : Object.fromEntries(replies),
+      replies: Object.fromEntries(replies),
+      // A receipt never has these.
+      questionReplies: own.questionReplies,
       requests: receipt.requests ?? [],
     };
   }
@@ -137,7 +134,7 @@ export class GuestPerson {
 
   /** From their own answer, which any of their browsers reads back from the inbox. */
   replyTo({ since }: GuestRequest): SheetReply {
-    return decodeReplies(this.own).get(since) ?? noReply;
+    return this.own.questionReplies?.[since] ?? noReply;
   }
 
   /** A writer knows what a guest saw only while it has that view, so the browser remembers it too (GUEST16). */

@@ -49,7 +49,6 @@ const poll: PollContent = {
   people: [],
 };
 const fullSheet: SheetContent = { ...sheet, items: [{ ...slot, free: 0 }] };
-const withLists: SheetContent = { ...fullSheet, hasWaitingLists: true };
 const closed = { ...poll, isClosed: true };
 const withMembers = { receipts: { members: { revision: 0 } } };
 const almostFull = {
@@ -178,7 +177,7 @@ const states: [name: string, says: string, ...steps: ((scene: Scene) => Promise<
   ['voted at a full disk', 'notSaved unsent', s => s.voted('disk')],
   ['read while the database is away', 'sent unreachable', s => s.voted(), s => s.fail('disk')],
   ['blocked', 'blocked', s => s.voted(), s => s.fail('blocked')],
-  ['cancelled, and then restored', 'cancelled hostBehind', s => s.publish(fullSheet, { requests: [{ item: item.id, place: 0, since: 1, state: 'cancelled' }] }, { sequence: 2 }), s => s.decided({})],
+  ['cancelled, and then restored', 'cancelled hostBehind wait', s => s.publish(fullSheet, { requests: [{ item: item.id, place: 0, since: 1, state: 'cancelled' }] }, { sequence: 2 }), s => s.decided({})],
   ['one more may answer', '', s => s.publish(sheet, undefined, almostFull)],
   ['another may be the last', 'asked mayBeFull others', s => s.publish(sheet, undefined, almostFull), s => s.browser().book('Quin', item.id), s => s.guest.refresh()],
   ['asked after the last', 'mayBeFull others requested', s => s.publish(sheet, undefined, almostFull), s => s.browser().book('Quin', item.id), s => s.guest.book('Pia', item.id)],
@@ -202,20 +201,19 @@ const states: [name: string, says: string, ...steps: ((scene: Scene) => Promise<
   ['asked, in a view of 1.2', 'requested', s => s.publish(sheet), s => s.guest.book('Pia', item.id)],
   ['another has asked', 'asked others', s => s.publish(sheet), s => s.browser().book('Quin', item.id), s => s.guest.refresh()],
   ['undecided', 'received', s => s.decided({ state: 'received' }, sheet)],
-  ['full, in a view of 1.3', '', s => s.publish(fullSheet)],
-  ['full', 'wait', s => s.publish(withLists)],
-  ['full and closed', 'signUpClosed', s => s.publish({ ...withLists, isClosed: true })],
-  ['asked to wait', 'joining', s => s.publish(withLists, undefined, withMembers), s => s.guest.wait('Pia', item.id)],
-  ['second in line', 'position waiting', s => s.decided({ state: 'received', waits: true, position: 2 }, withLists)],
-  ['moving up', 'received', s => s.decided({ state: 'received', waits: true }, withLists)],
-  ['refused by an older tab', 'taken wait', s => s.decided({ state: 'taken', waits: true }, withLists)],
+  ['full', 'wait', s => s.publish(fullSheet)],
+  ['full and closed', 'signUpClosed', s => s.publish({ ...fullSheet, isClosed: true })],
+  ['asked to wait', 'joining', s => s.publish(fullSheet, undefined, withMembers), s => s.guest.wait('Pia', item.id)],
+  ['second in line', 'position waiting', s => s.decided({ state: 'received', waits: true, position: 2 }, fullSheet)],
+  ['moving up', 'received', s => s.decided({ state: 'received', waits: true }, fullSheet)],
+  ['taken, as an earlier version has decided', 'taken wait', s => s.decided({ state: 'taken', waits: true }, fullSheet)],
   ['without room for replies', 'lacksReplies', s => s.publish({ ...sheet, lacksReplies: true })],
   ['confirmed', 'calendar confirmed', s => s.decided({})],
-  ['beaten', 'taken', s => s.decided({ state: 'taken' })],
-  ['never asked for', 'refused', s => s.decided({ state: 'refused' })],
-  ['released', 'cancelled', s => s.decided({ state: 'cancelled' })],
+  ['beaten', 'taken wait', s => s.decided({ state: 'taken' })],
+  ['never asked for', 'refused wait', s => s.decided({ state: 'refused' })],
+  ['released', 'cancelled wait', s => s.decided({ state: 'cancelled' })],
   ['given twice', 'conflict', s => s.decided({ state: 'conflict' })],
-  ['given up', 'cancelling', s => s.decided({}), s => s.guest.cancel('Pia', s.guest.requests[0]!)],
+  ['given up', 'cancelling wait', s => s.decided({}), s => s.guest.cancel('Pia', s.guest.requests[0]!)],
   ['at the limit', 'limit received', s => s.decided({ state: 'received' }, { ...sheet, limit: 1 })],
   ['its slot was renamed', 'calendar confirmed renamed', s => s.decided({ was: 'Cakes' })],
   ['its slot was moved', 'calendar confirmed moved', s => s.decided({ item: 'aaaaaaaaaabbbbbb' })],

@@ -3,7 +3,13 @@ import type { DocumentId } from '../../base/ids.ts';
 import { readBookings, readSlots, type SheetSlot } from '../../services/bookings/booking-sheet.ts';
 import { nodeHashOf } from '../../services/guest-links/answer.ts';
 import { singleAttemptOf } from '../../services/bookings/waiting-list.ts';
-import { guestOf, isRequestWithdrawn, isStored, requestIdOf } from '../../guests/members/guest-requests.ts';
+import {
+  guestOf,
+  isRequestWithdrawn,
+  isStored,
+  requestIdOf,
+  readIsKept,
+} from '../../guests/members/guest-requests.ts';
 import { itemIdsOf } from '../../guests/members/items.ts';
 import { profileOf, readGuests } from '../../services/guest-links/records.ts';
 import { isPast } from '../../workspace/model/sheet.ts';
@@ -35,7 +41,7 @@ export function guestBookingsIn(
       requestId: string,
       slot: SheetSlot | undefined,
     ): NewsEntry | [] =>
-      slot === undefined || (did === 'cancelled' && guest.kept === undefined && isPast(slot))
+      slot === undefined || (did === 'cancelled' && readIsKept(guest, requestId, slot))
         ? []
         : {
             id: `${requestId} ${did}`,
@@ -51,7 +57,6 @@ export function guestBookingsIn(
       ({ name, deviceId, release }) =>
         deviceId === guest.id &&
         !asked.has(name) &&
-        guest.kept?.includes(name) !== true &&
         release === undefined &&
         session.group.decisionOf(name)?.type !== 'taken',
     );

@@ -1,7 +1,7 @@
 /** Guests' requests as an organiser reads them: their replies, which came late, and what each has done. */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import { noReply, type SheetReply } from '../../base/sheet-reply.ts';
-import { deviceOf, markWithdrawn } from '../../services/bookings/booking-sheet.ts';
+import { deviceOf, markWithdrawn, type SheetSlot } from '../../services/bookings/booking-sheet.ts';
 import { memberReplyOf, type SignUpClosing } from '../../services/bookings/sign-up.ts';
 import {
   isPromoted,
@@ -12,8 +12,8 @@ import {
 import type { Document } from '../../crdt/document/document.ts';
 import { requestKeyOf, type GuestAnswer, type GuestRequest } from '../../services/guest-links/answer.ts';
 import { hashOf } from '../../services/guest-links/keys.ts';
-import { decodeReplies } from '../../services/guest-links/question-replies.ts';
 import { readGuest, type Guest } from '../../services/guest-links/records.ts';
+import { isPast } from '../../workspace/model/sheet.ts';
 
 /** Every writer derives the same id, and the Raft group decides an id once (GUEST5). */
 export const requestIdOf = ({ id }: Pick<Guest, 'id'>, request: GuestRequest): string =>
@@ -47,11 +47,20 @@ export function guestOf(document: Document, requestId: string): Guest | undefine
   return id && isGuestId(id) ? readGuest(document, id) : undefined;
 }
 
+/**
+ * Whether a request stands although the guest's answer lacks it (GUEST17). Versions before 1.3 stored no list of those:
+ * their receipts left out the slots that were over.
+ */
+export const readIsKept = (
+  { kept, receivedMs }: Guest,
+  requestId: string,
+  slot: SheetSlot | undefined,
+): boolean => kept?.includes(requestId) ?? (slot !== undefined && isPast(slot, receivedMs));
+
 /** By request id. */
 function repliesIn(id: DeviceId, answer: GuestAnswer): [string, SheetReply][] {
-  const replies = decodeReplies(answer);
   return answer.requests.flatMap((request): [string, SheetReply][] => {
-    const reply = replies.get(request.since);
+    const reply = answer.questionReplies?.[request.since];
     return reply === undefined ? [] : [[requestIdOf({ id }, request), reply]];
   });
 }

@@ -10,7 +10,6 @@ import {
   type GuestAnswer,
   type GuestRequest,
 } from '../../services/guest-links/answer.ts';
-import { encodeReplies } from '../../services/guest-links/question-replies.ts';
 import { isStored, requestIdOf, withdrawRequest } from './guest-requests.ts';
 import { reconcile, type Answerable } from './intake.ts';
 import { itemOf } from './items.ts';
@@ -28,7 +27,7 @@ export interface Entry {
 function enter(
   target: Answerable,
   { name, by, random }: Entry,
-  content: Pick<GuestAnswer, 'replies' | 'requests'>,
+  content: Pick<GuestAnswer, 'replies' | 'requests' | 'questionReplies'>,
   earlier?: Guest,
 ): DeviceId | undefined {
   const { document, nowMs, transact } = target;
@@ -55,7 +54,7 @@ export function bookFor(
   const item = itemOf(slot).id;
   const request: GuestRequest =
     place === 'waiting-list' ? { item, place: 0, since: 1, waits: true } : { item, place, since: 1 };
-  const id = enter(target, entry, { requests: [request], replies: encodeReplies(new Map([[1, reply]])) });
+  const id = enter(target, entry, { requests: [request], replies: {}, questionReplies: { 1: reply } });
   const requestId = id && requestIdOf({ id }, request);
   const requests = target.document.map('wishes');
   if (requestId === undefined || !isStored(target.document, requestId)) return undefined;
@@ -76,8 +75,8 @@ export function cancelFor(document: Answerable['document'], requestId: string): 
 
 /** Changes the reply of someone whom a member has entered. Their request stays as it is. */
 export function changeReplyFor(target: Answerable, entry: Entry, guest: Guest, reply: SheetReply): void {
-  const replies = encodeReplies(new Map(guest.requests.map(({ since }) => [since, reply])));
-  enter(target, entry, { requests: guest.requests, replies }, guest);
+  const questionReplies = Object.fromEntries(guest.requests.map(({ since }) => [since, reply]));
+  enter(target, entry, { requests: guest.requests, replies: {}, questionReplies }, guest);
 }
 
 /** A guest with a key is never found by name (GUEST14). */

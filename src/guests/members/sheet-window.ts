@@ -83,9 +83,7 @@ export function expiryFinder(
   const clocks = guests.flatMap(({ atMs }) => atMs ?? []);
   const latestMs = clocks.length === 0 ? undefined : Math.max(...clocks);
   return (guest, slots) => {
-    // Pages up to 1.3 send no time, and cannot repeat more than `requestsPerGuest`. They get room for one.
-    const recent = guest.atMs === undefined ? guestLimits.requestsPerGuest - 1 : guestLimits.requestsRecent;
-    const excess = hasPast ? Math.max(0, slots.length - recent) : slots.length;
+    const excess = hasPast ? Math.max(0, slots.length - guestLimits.requestsRecent) : slots.length;
     const witnessMs = (hasPast ? guest.atMs : latestMs) ?? nowMs;
     return slots
       .filter(slot => isPast(slot, Math.min(nowMs, witnessMs)))

@@ -50,6 +50,7 @@ import type { SignedAnswer } from '../../services/guest-links/encrypted-answer.t
 import {
   isRequestWithdrawn,
   isStored,
+  readIsKept,
   replyReader,
   storedRequestsOf,
   requestIdOf,
@@ -163,6 +164,7 @@ export function requestReconciler(
   const { slots: sheetSlots, requests } = sheet;
   const slots = new Map(sheetSlots.flatMap(slot => itemIdsOf(slot).map(id => [id, slot] as const)));
   const byNode = new Map([...slots].map(([id, slot]) => [nodeHashOf(id), slot]));
+  const byResource = new Map(sheetSlots.map(slot => [slot.resource, slot]));
   let room = Math.min(...Object.values(roomIn(document, documentId, sheet, decisions, nowMs)));
   let nextTurn = turnAfter(requests, decisions, 0) ?? 0;
   const entries = readWaiters(document, documentId).flatMap(
@@ -183,12 +185,9 @@ export function requestReconciler(
       own.map(({ name }) => name),
       own.map(({ name }) => singleEntryOf(name)),
     );
-    // Earlier versions store no list. Their receipts left out the slots that were over.
-    const isKept = (name: string, resource: string): boolean =>
-      guest.kept?.includes(name) ??
-      sheetSlots.some(slot => slot.resource === resource && isPast(slot, guest.receivedMs));
     for (const { name, isWithdrawn, resource } of own)
-      if (!isWithdrawn && !asked.has(name) && !isKept(name, resource)) withdrawRequest(document, name);
+      if (!isWithdrawn && !asked.has(name) && !readIsKept(guest, name, byResource.get(resource)))
+        withdrawRequest(document, name);
     // A clock that is behind must not count a regular's past bookings. An organiser's limit trusts no guest's clock.
     const countedFromMs = limitOf(document) > 0 ? nowMs : Math.max(nowMs, guest.atMs ?? 0);
     const isComing = ({ item }: GuestRequest): boolean => {
@@ -342,7 +341,7 @@ export function* showSheet(
       );
     };
     const listed = new Map(guests.map(guest => [guest, listedFor(guest)]));
-    // Every page, also of an older version, finds the slot of each request in its receipt.
+    // A page finds the slot of each request in its receipt.
     const asked = new Set([...listed.values()].flat().map(slotOf));
     const published = sheet.slots.filter(slot => offered.has(slot) || asked.has(slot));
     const members = line.flatMap(({ deviceId, resource, place }): ReceivedRequest | [] => {
@@ -364,7 +363,6 @@ export function* showSheet(
         sameTags: sameTagsOf(document),
         sharesReplies: isSharing || undefined,
         lacksReplies: (isSharing && !extent.hasReplies) || undefined,
-        hasWaitingLists: true,
         isClosed: closingOf(document) && true,
         reach,
         lacksNames: (showsNames && !extent.hasNames) || undefined,

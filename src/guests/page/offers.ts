@@ -32,7 +32,7 @@ export function offersOf(content: SheetContent, client: GuestClient, mayAsk: boo
         one => one.state !== 'confirmed' && one.state !== 'conflict' && !isOnWaitingList(one),
       );
       const askedPlaces = client.waitingFor(slot.id).map(({ place }) => place);
-      const mayWait = content.hasWaitingLists === true && slot.free === 0 && own.length === 0;
+      const mayWait = slot.free === 0 && own.length === 0;
       const action = slot.free > undecided.length ? 'book' : mayWait ? 'wait' : undefined;
       const left = Math.max(0, slot.free - askedPlaces.length - undecided.length);
       return { slot, own, left, askedPlaces, action: mayAsk ? action : undefined };

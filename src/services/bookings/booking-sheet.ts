@@ -4,9 +4,7 @@
  * (`src/consensus/machine/bookings.ts`), and is not stored here.
  *
  * A request is stored in the sheet so that it outlives its tab and any time offline: everybody sees it, and
- * any device that reaches the leader submits it. Its id ensures that it is decided once. The Raft group's
- * answer to a request that another device submitted travels back in the sheet, with the epoch (the life of
- * the group) for which it is valid (`answers.ts`).
+ * any device that reaches the leader submits it. Its id ensures that it is decided once.
  *
  * A **slot** is one thing to book, with one or more **places**. A **hold** is a reservation that expires
  * unless it is confirmed. It is unrelated to a **held ticket**, a place that a device has booked ahead for
@@ -188,7 +186,7 @@ function mergeDuplicates(
   return { slots: merged, deleted, requests: pointed, isContested };
 }
 
-/** The resources of the sheet, as the Raft group and older versions know them. */
+/** The resources of the sheet, as the Raft group knows them. */
 export function readShownSlots(document: Document, documentId: DocumentId): readonly SheetSlot[] {
   return nodes(document)
     .children()

@@ -113,14 +113,13 @@ test('a device that reaches the Raft leader submits all requests, earliest first
   expect(session.group.requests.get(bo)).toEqual({ type: 'confirmed', place: 1 });
 });
 
-test('[AGREE25] the result of a request that another device submitted is stored in the sheet for its author, and counts in its epoch', () => {
+test('[AGREE25] an answer that version 1.5 copied into the sheet counts in its epoch', () => {
   lead(true);
   const bo = request(device(2), 'Bo', 10);
   const cleo = request(session.deviceId, 'Cleo', 20);
-  vi.advanceTimersByTime(10_000);
-  answers[0]?.();
-  vi.advanceTimersByTime(10);
-  answers[1]?.();
+  const { epoch, founderKey = '' } = session.group.view()!;
+  const stored = [`${String(epoch)} ${founderKey.slice(0, 16)}`, 'confirmed', 1];
+  session.valuesOf(sheetId).transact(document => document.map('answers').set(bo, stored));
   vi.advanceTimersByTime(10);
   expect(submitter.answer(bo)).toEqual({ type: 'confirmed', place: 1 });
   expect(submitter.answer(cleo)).toBeUndefined();

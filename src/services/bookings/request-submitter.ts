@@ -105,7 +105,7 @@ export class RequestSubmitter {
   }
 
   /**
-   * The Raft group's answer as another device has written it into a sheet. `RaftGroupClient` has the group's
+   * The Raft group's answer as a version up to 1.5 has written it into a sheet. `RaftGroupClient` has the group's
    * own.
    */
   answer(name: string): Answer | undefined {

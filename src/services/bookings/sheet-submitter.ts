@@ -7,7 +7,6 @@ import { isGuestId, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { RaftGroupClient, WishState } from '../../replica/raft-group/client.ts';
 import { releaseKeyOf } from '../../replica/raft-group/person-keys.ts';
-import { answerIn, readAnswer, writeAnswer } from './answers.ts';
 import {
   confirmRequest,
   deviceOf,
@@ -217,7 +216,7 @@ export class SheetSubmitter {
   #send(client: RaftGroupClient, { request, state }: OpenRequest): void {
     const { name, resource, place } = request;
     const answered = ({ ok }: { readonly ok: boolean }): void =>
-      ok ? this.#finish(client, request) : this.#backOff(name);
+      ok ? void this.#attempts.delete(name) : this.#backOff(name);
     this.#attempts.set(name, 'in-flight');
     // This goes first, so that no booking is cancelled without a record of who released it.
     const release = unrecordedRelease(client, request);
@@ -241,19 +240,6 @@ export class SheetSubmitter {
       this.#attempts.delete(name);
       this.#wake(0);
     });
-  }
-  /**
-   * An absent author gets the answer through the sheet, since older versions do not read the leader's
-   * decision record.
-   */
-  #finish(client: RaftGroupClient, { name, deviceId }: BookingRequest): void {
-    this.#attempts.delete(name);
-    if (isOnline(this.#asker, deviceId)) return;
-    const view = this.#asker.group.view();
-    const answer = answerIn(client.decisionOf(name));
-    if (view === undefined || answer === undefined) return;
-    if (readAnswer(this.values.document, name, view)?.type === answer.type) return;
-    this.values.transact(document => writeAnswer(document, name, answer, view));
   }
 }
 

@@ -1,4 +1,4 @@
-/** A sheet's question, and whether it accepts new requests (BOOK6). Versions before 1.3 ignore both. */
+/** A sheet's question, and whether it accepts new requests (BOOK6). */
 import { plainLine } from '../../base/plain-line.ts';
 import { answers, questionTagOf, type SheetReply } from '../../base/sheet-reply.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -13,9 +13,9 @@ const lineOf = (value: Value | undefined): string =>
 /** Empty if the sheet asks none. */
 export const questionOf = ({ root }: Document): string => lineOf(root.get('question'));
 
-/** Its value is the question whose replies are shared, so another question from an older version is private. */
+/** Its value is the question whose replies are shared, so a question that is written concurrently is private. */
 export const sharedQuestionKey = 'sharedQuestion';
-/** In its place once the sheet has had another question, since version 1.4 would publish the replies to that too. */
+/** Version 1.5 wrote this instead, once the sheet had had another question. */
 export const sharedLaterQuestionKey = 'sharedLaterQuestion';
 /** Whether guests see the replies (GUEST20). */
 export const sharesReplies = (document: Document): boolean =>
@@ -66,16 +66,15 @@ export function questionValues(document: Document, change: QuestionChange): Reco
     for (const [tag, wording] of wordings)
       if (change.isCorrection && question !== '' && wording === before) wordings.set(tag, question);
   }
-  const isOnlyQuestion = [...wordings.values()].every(wording => wording === question);
   return {
     question,
     [wordingsKey]: wordings.size === 0 ? null : [...wordings],
-    [sharedQuestionKey]: change.isShared && isOnlyQuestion ? question : null,
-    [sharedLaterQuestionKey]: change.isShared && !isOnlyQuestion ? question : null,
+    [sharedQuestionKey]: change.isShared ? question : null,
+    ...(document.root.has(sharedLaterQuestionKey) && { [sharedLaterQuestionKey]: null }),
   };
 }
 
-/** Released versions take a write to `wishes/ID` for the end of a wait, so a waiting entry keeps its reply. */
+/** A write to `wishes/ID` would end the wait, so a waiting entry keeps its reply. */
 const replyEntryOf = (document: Document, requestId: string) =>
   memberEntryOf(document, requestId) ?? document.map('wishes').map(requestId);
 
@@ -83,10 +82,9 @@ const replyEntryOf = (document: Document, requestId: string) =>
 export function memberReplyOf(document: Document, requestId: string): SheetReply {
   const entry = replyEntryOf(document, requestId);
   const text = lineOf(entry.get('reply'));
-  const [question, isShared] = itemsOf(entry.get('replyTo'));
-  return typeof question === 'string'
-    ? { text, isShared: isShared === true, question }
-    : { text, isShared: entry.get('replyShared') === true };
+  // Version 1.4 wrote only the flag.
+  const [question, isShared = entry.get('replyShared')] = itemsOf(entry.get('replyTo'));
+  return { text, isShared: isShared === true, ...(typeof question === 'string' && { question }) };
 }
 /** `requestId`: also the id of a member's waiting entry. */
 export function setMemberReply(
@@ -97,11 +95,7 @@ export function setMemberReply(
   const entry = replyEntryOf(document, requestId);
   if (lineOf(text) === '' && !entry.has('reply')) return;
   entry.set('reply', lineOf(text));
-  if (question !== undefined || entry.has('replyTo'))
-    entry.set('replyTo', question === undefined ? null : [question, isShared]);
-  // Version 1.4 publishes a reply with this flag under any question.
-  const isFlagged = isShared && question === undefined;
-  if (isFlagged || entry.has('replyShared')) entry.set('replyShared', isFlagged);
+  entry.set('replyTo', [question ?? null, isShared]);
 }
 
 export interface SignUpClosing {

@@ -4,6 +4,7 @@
  */
 import { plainLine } from '../../base/plain-line.ts';
 import { guestLimits } from './limits.ts';
+import { readQuestionReplies, type QuestionReplies } from './question-replies.ts';
 
 /** Yes, if need be, no. */
 export type GuestReply = 'y' | 'm' | 'n';
@@ -15,12 +16,9 @@ export interface GuestRequest {
   readonly place: number;
   /** The revision that first had it. The Raft group decides a request once, so asking again needs another. */
   readonly since: number;
-  /** The `sequence` of the view in which it was made (GUEST16). Versions before 1.3 neither write nor read it. */
+  /** The `sequence` of the view in which it was made (GUEST16). Versions before 1.3 wrote none. */
   readonly view?: number | undefined;
-  /**
-   * It is for the waiting list (GUEST23). Versions up to 1.3 drop this, and put the request to the Raft group
-   * at once.
-   */
+  /** It is for the waiting list (GUEST23). */
   readonly waits?: true | undefined;
 }
 
@@ -29,12 +27,14 @@ export interface GuestAnswer {
   /** From 1. */
   readonly revision: number;
   readonly name: string;
-  /** By the id of an item. */
+  /** To a poll, by the id of an item. */
   readonly replies: Readonly<Record<string, GuestReply>>;
   readonly requests: readonly GuestRequest[];
-  /** The view of the replies, and of requests that name none. Version 1.1 neither writes nor reads it. */
+  /** Undefined if there is none. */
+  readonly questionReplies?: QuestionReplies | undefined;
+  /** The view of the replies, and of requests that name none. Version 1.1 wrote none. */
   readonly view?: number | undefined;
-  /** When it was made, by its guest's clock (GUEST17). Only for a sheet. Versions up to 1.3 neither write nor store it. */
+  /** When it was made, by its guest's clock (GUEST17). Only for a sheet. Versions up to 1.3 wrote none. */
   readonly atMs?: number | undefined;
 }
 
@@ -63,9 +63,12 @@ const viewField = (view: unknown) => (isUpTo(view, Number.MAX_SAFE_INTEGER) ? { 
 export const isRequest = ({ item, place, since }: GuestRequest): boolean =>
   isItem(item) && isUpTo(place, 0xffff) && isUpTo(since, guestLimits.revisions);
 
+/** Returns today's shape, whichever version wrote it. */
 export function parseAnswer(json: string): GuestAnswer | undefined {
   try {
-    const { revision, name, replies, requests, view, atMs } = JSON.parse(json) as GuestAnswer;
+    const { revision, name, replies, requests, questionReplies, view, atMs } = JSON.parse(
+      json,
+    ) as GuestAnswer;
     const given = Object.entries(replies);
     const answer = {
       revision,
@@ -90,7 +93,10 @@ export function parseAnswer(json: string): GuestAnswer | undefined {
       given.every(([item, reply]) => isItem(item) && ['y', 'm', 'n'].includes(reply)) &&
       requests.length <= guestLimits.requestsPerAnswer &&
       requests.every(request => isRequest(request) && request.since <= revision);
-    return isValid ? answer : undefined;
+    if (!isValid) return undefined;
+    const read = readQuestionReplies(requests, questionReplies, replies);
+    // Only an answer to a sheet has these, and that has no replies to a poll.
+    return read === undefined ? answer : { ...answer, replies: {}, questionReplies: read };
   } catch {
     // It is no JSON, or a field has another type.
     return undefined;

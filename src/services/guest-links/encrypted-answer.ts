@@ -17,7 +17,7 @@ export interface SignedAnswer {
   readonly hash: string;
 }
 
-/** A guest stands where a device would in ballots and requests, so older versions count them. */
+/** A guest stands where a device would in ballots and requests. */
 export const guestIdOf = (signingKey: Uint8Array): DeviceId =>
   (guestIdPrefix + toHex(derive('id', signingKey))).slice(0, 32) as DeviceId;
 

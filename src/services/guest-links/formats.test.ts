@@ -1,10 +1,11 @@
+import { deflateSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { toHex } from '../../base/bytes.ts';
+import { concatBytes, toHex, utf8 } from '../../base/bytes.ts';
 import { aesGcm } from '../../space/web/aes-gcm.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { nobleCurves as curves } from '../../sync/access/noble-curves.ts';
 import { parseAnswer, type GuestAnswer } from './answer.ts';
-import { decodeFragment, encodeFragment } from './keys.ts';
+import { decodeFragment, derive, encodeFragment, encrypt, signatureBytes } from './keys.ts';
 import { openAnswer, encryptAnswer } from './encrypted-answer.ts';
 import { endingOf, openView, encryptView, type View } from './view.ts';
 
@@ -29,6 +30,19 @@ test('[GUEST3] only the publishing key makes a view or an ending', async () => {
   ];
   expect(await open(keyOf(2))).toEqual([view, 'ended']);
   expect(await open(keyOf(3))).toEqual(['damaged', 'damaged']);
+});
+
+test('[GUEST3] a view of version 1 opens, and one of a later version asks for an update', async () => {
+  const open = async (version: number) => {
+    const body = await encrypt(tools, link.secret, deflateSync(utf8('{"title":"Party"}')), version);
+    return openView(tools, link, concatBytes(curves.sign(keyOf(2), derive('view', body)), body));
+  };
+  expect([await open(1), await open(2), await open(3)]).toEqual([
+    { title: 'Party' },
+    { title: 'Party' },
+    'newer',
+  ]);
+  expect((await encryptView(tools, link, keyOf(2), {} as View))[signatureBytes]).toBe(2);
 });
 
 test('[GUEST2] [GUEST4] an answer opens only whole, with the inbox’s key, and for its own link', async () => {

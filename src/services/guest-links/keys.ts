@@ -6,7 +6,8 @@ import { concatBytes, fromBase64Url, toBase64Url, toHex, utf8 } from '../../base
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { Curves } from '../../sync/access/curves.ts';
 
-export const formatVersion = 1;
+/** Of links, answers and queue entries. It never changes, since people keep their links. A view has its own. */
+const formatVersion = 1;
 export const keyBytes = 32;
 export const signatureBytes = 64;
 
@@ -51,14 +52,18 @@ export function decodeFragment(fragment: string): LinkKeys | undefined {
 }
 
 /** The version, a salt that makes the key unique, and the ciphertext. */
-export async function encrypt(tools: Tools, key: Uint8Array, plain: Uint8Array): Promise<Uint8Array> {
-  const head = concatBytes(Uint8Array.of(formatVersion), tools.randomBytes(keyBytes));
+export async function encrypt(
+  tools: Tools,
+  key: Uint8Array,
+  plain: Uint8Array,
+  version = formatVersion,
+): Promise<Uint8Array> {
+  const head = concatBytes(Uint8Array.of(version), tools.randomBytes(keyBytes));
   return concatBytes(head, await tools.cipher('encrypt', derive('seal', key, head), plain));
 }
 
-/** Rejects if it cannot be decrypted. */
+/** Rejects if it cannot be decrypted. The key depends on the version, so nobody can change that. */
 export async function decrypt(tools: Tools, key: Uint8Array, encrypted: Uint8Array): Promise<Uint8Array> {
-  if (encrypted[0] !== formatVersion) throw new Error('another version');
   return tools.cipher(
     'decrypt',
     derive('seal', key, encrypted.subarray(0, 1 + keyBytes)),

@@ -9,7 +9,7 @@ export const guestLimits = {
   guests: 250,
   /** With the removed ones, which keep a receipt. */
   guestsEver: 1000,
-  /** Each adds to the history of the space. Beyond it a guest can only cancel or withdraw. Versions up to 1.3 accept 100. */
+  /** Each adds to the history of the space. Beyond it a guest can only cancel or withdraw. */
   revisions: 2000,
   /** In a view. */
   pollAnswers: 100,
@@ -19,7 +19,7 @@ export const guestLimits = {
   requestsPerGuest: 20,
   /** A receipt with more than this leaves out requests that are over. */
   requestsRecent: 10,
-  /** The coming ones, and as many that have passed since the last receipt. Versions up to 1.3 accept 20. */
+  /** The coming ones, and as many that have passed since the last receipt. */
   requestsPerAnswer: 40,
   /** For coming slots, by all guests of a sheet. Each must fit the view with its slot. */
   requestsOpen: 1000,
@@ -30,7 +30,7 @@ export const guestLimits = {
   nameLength: 60,
   /** The line that says who invites. */
   invitationLength: 80,
-  /** To a sheet's question. All of one guest's must fit `pollAnswers` keys, which is 700 bytes. */
+  /** To a sheet's question. All of one guest's must fit `answerBytes`. */
   replyLength: 120,
   answerBytes: 8192,
   /** A page before compression, in UTF-16 units of JSON. It is stored in one transaction. */

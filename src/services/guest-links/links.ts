@@ -95,8 +95,8 @@ const endingRotations = (gate: Gate | undefined): string[] =>
 export const rotationMarkOf = (gate: Gate | undefined): string => endingRotations(gate).join();
 
 /**
- * Whether the link has not ended (GUEST11). That is derived from the access lists, so a key rotation by an
- * older version ends links too.
+ * Whether the link has not ended (GUEST11). That is derived from the access lists, so a key rotation ends
+ * links without a write of its own.
  */
 export const isLive = (link: GuestLink, catalogue: Document, gate: Gate | undefined): boolean =>
   link.secret !== undefined &&

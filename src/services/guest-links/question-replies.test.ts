@@ -1,54 +1,49 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { fromHex } from '../../base/bytes.ts';
 import { questionTagOf } from '../../base/sheet-reply.ts';
 import { parseAnswer } from './answer.ts';
-import { decodeReplies, encodeReplies } from './question-replies.ts';
 
 const word = fc.constantFrom('cake', '=1+1', '12', 'Käse', '🧀', '寿司', 'שלום', '"a"', '<b>');
-const reply = fc.array(word, { minLength: 1, maxLength: 8 }).map(words => words.join(' '));
+const text = fc.array(word, { minLength: 1, maxLength: 8 }).map(words => words.join(' '));
+const requests = [1, 2, 3].map(since => ({ item: 'ab'.repeat(8), place: 0, since }));
+const parsed = (fields: object) =>
+  parseAnswer(JSON.stringify({ revision: 9, name: 'Pia', requests, replies: {}, ...fields }));
 
-test('[GUEST20] replies pass through the fields of an answer that released writers keep', () => {
-  fc.assert(
-    fc.property(fc.array(fc.record({ text: reply, isShared: fc.boolean() }), { maxLength: 8 }), given => {
-      const replies = new Map(given.map(({ text, isShared }, at) => [at + 1, { text, isShared }]));
-      const json = JSON.stringify({
-        revision: 9,
-        name: 'Pia',
-        requests: [],
-        replies: encodeReplies(replies),
-      });
-      expect(decodeReplies(parseAnswer(json)!)).toEqual(replies);
-    }),
-  );
-});
-
-test('[GUEST20] a line break starts no other reply, and bytes that are no text give none', () => {
-  const replies = encodeReplies(new Map([[1, { text: 'a\n2 b\n+1', isShared: false }]]));
-  expect([...decodeReplies({ replies })]).toEqual([[1, { text: 'a 2 b +1', isShared: false }]]);
-  expect(decodeReplies({ replies: { ffffffffffffffff: 'y' } }).size).toBe(0);
-});
-
-test('[GUEST29] a reply keeps its question, also when it is emptied, and has no mark by which 1.4 would publish it', () => {
-  const tagged = fc.record({
-    text: fc.oneof(reply, fc.constant('')),
+test('[GUEST20] [GUEST29] a reply keeps its text and its question, also when it is emptied', () => {
+  const reply = fc.record({
+    text: fc.oneof(text, fc.constant('')),
     isShared: fc.boolean(),
-    question: reply.map(questionTagOf),
+    question: text.map(questionTagOf),
   });
   fc.assert(
-    fc.property(fc.array(tagged, { maxLength: 6 }), given => {
-      const replies = new Map(given.map((one, at) => [at + 1, { ...one }]));
-      const encoded = encodeReplies(replies);
-      expect(decodeReplies({ replies: encoded })).toEqual(replies);
-      const body = new TextDecoder().decode(
-        fromHex(
-          Object.keys(encoded)
-            .sort()
-            .map(key => key.slice(2))
-            .join(''),
-        ),
-      );
-      expect(body).not.toMatch(/^\+/m);
+    fc.property(reply, reply, (first, third) => {
+      const questionReplies = { 1: first, 3: third };
+      expect(parsed({ questionReplies })?.questionReplies).toEqual(questionReplies);
     }),
   );
 });
+
+test('[GUEST4] a reply is one line, belongs to a request, and is private unless it says otherwise', () => {
+  const questionReplies = { 1: { text: 'a\nb', isShared: 'yes' }, 7: { text: 'stray', isShared: true } };
+  expect(parsed({ questionReplies })?.questionReplies).toEqual({ 1: { text: 'a b', isShared: false } });
+  expect(parsed({ questionReplies: { 1: { text: 7 } } })).toBeUndefined();
+});
+
+test.each([
+  ['1.3', { '0032204bc3a47365': 'n', '0120f09fa7800a0a': 'n' }, { 2: { text: 'Käse 🧀', isShared: false } }],
+  [
+    '1.4',
+    { '0031204272656164': 'n', '010a2b310a322041': 'n', '0220736563726574': 'n' },
+    { 1: { text: 'Bread', isShared: true }, 2: { text: 'A secret', isShared: false } },
+  ],
+  [
+    '1.5',
+    { '003120466967730a': 'n', '012a312078310a3d': 'n', '02332079320a0a0a': 'n' },
+    { 1: { text: 'Figs', isShared: true, question: 'x1' }, 3: { text: '', isShared: false, question: 'y2' } },
+  ],
+])(
+  '[GUEST20] the replies that version %s wrote into keys are read as the field',
+  (_version, replies, questionReplies) => {
+    expect(parsed({ replies })).toEqual({ revision: 9, name: 'Pia', requests, replies: {}, questionReplies });
+  },
+);

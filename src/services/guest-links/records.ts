@@ -35,12 +35,12 @@ const keyOf = (revision: number, hash: string): string => `${String(revision).pa
 const removal = 'removed';
 
 function carriedReplyIn(value: Value): [string, SheetReply][] {
-  const [request, text, isShared, question, isSharedThere] = Array.isArray(value)
+  const [request, text, isShared, question, isSharedUpTo15] = Array.isArray(value)
     ? (value as readonly Value[])
     : [];
   if (typeof request !== 'string' || typeof text !== 'string') return [];
   return typeof question === 'string'
-    ? [[request, { text, isShared: isSharedThere === true, question }]]
+    ? [[request, { text, isShared: (isSharedUpTo15 ?? isShared) === true, question }]]
     : [[request, { text, isShared: isShared === true }]];
 }
 
@@ -133,9 +133,12 @@ export function storeAnswer(
       receivedMs,
       askedMs,
       kept,
-      carriedReplies.map(([requestId, { text, isShared, question }]) =>
-        question === undefined ? [requestId, text, isShared] : [requestId, text, false, question, isShared],
-      ),
+      carriedReplies.map(([requestId, { text, isShared, question }]) => [
+        requestId,
+        text,
+        isShared,
+        question ?? null,
+      ]),
       enteredBy ?? null,
     ]);
 }
@@ -173,7 +176,7 @@ export function copyName(
   for (const copy of copies) if (isOutdated(copy.get('who'))) copy.set('who', [who, colour]);
 }
 
-/** The mark is part of the stored name, so every screen, export and older version shows it. */
+/** The mark is part of the stored name, so every screen and export shows it. */
 export const profileOf = ({ id, name, isRemoved }: Guest): { who: string; colour: number } => ({
   who: isRemoved ? 'A guest' : `${name} (guest)`,
   colour: 1 + (parseInt(id.slice(-2), 16) % 12),

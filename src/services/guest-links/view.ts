@@ -9,15 +9,10 @@ import { mailboxAccessBytesMax } from '../../base/limits.ts';
 import type { Part } from '../mailbox/messages.ts';
 import type { TimeSpan } from '../../base/time-span.ts';
 import type { GuestRequest } from './answer.ts';
-import {
-  derive,
-  formatVersion,
-  encrypt,
-  signatureBytes,
-  decrypt,
-  type LinkKeys,
-  type Tools,
-} from './keys.ts';
+import { derive, encrypt, signatureBytes, decrypt, type LinkKeys, type Tools } from './keys.ts';
+
+/** A page or a member that meets a higher one says that it must be updated. Earlier ones only lack optional fields. */
+const viewVersion = 2;
 
 export interface Item {
   readonly id: string;
@@ -42,7 +37,7 @@ export interface Slot extends Item {
   readonly isOutside?: true | undefined;
 }
 
-/** What a view leaves out for lack of room (GUEST13). Versions up to 1.3 neither write nor show it. */
+/** What a view leaves out for lack of room (GUEST13). */
 export interface Reach {
   /** How many choices or coming slots. */
   readonly more: number;
@@ -91,7 +86,7 @@ export interface PollContent {
     readonly maybe: number;
     readonly isChosen?: true;
   })[];
-  /** How many people have answered. Versions up to 1.3 do not say. */
+  /** How many people have answered. Versions up to 1.3 did not say. */
   readonly answered?: number | undefined;
   readonly people: readonly (readonly [name: string, replies: string])[];
   /** The link shows names, but they do not fit. */
@@ -110,8 +105,6 @@ export interface SheetContent {
   readonly sharesReplies?: true | undefined;
   /** Replies are shared, but they do not fit. */
   readonly lacksReplies?: true | undefined;
-  /** Its publisher keeps guests on waiting lists. Versions up to 1.3 do not. */
-  readonly hasWaitingLists?: true | undefined;
   /** No new requests (BOOK6). */
   readonly isClosed?: true | undefined;
   /** Bookings per guest. */
@@ -172,7 +165,7 @@ export const isClosed = ({ content }: View): boolean => content.kind === 'poll' 
 export const labelIn = (view: View | undefined, slot: string): string | undefined =>
   view?.content.kind === 'sheet' ? view.content.items.find(({ id }) => id === slot)?.label : undefined;
 
-/** The receipt that lists members' undecided requests. Versions before 1.3 count it, and do not publish it. */
+/** The receipt that lists members' undecided requests. */
 export const membersReceiptKey = 'members';
 export const receiptKeyOf = (guestId: string): string => guestId.slice(-14);
 /** Enough of the latest parts' ids to count the answers that wait. */
@@ -192,7 +185,7 @@ export const encryptView = async (
   { secret }: LinkKeys,
   publishingKey: Uint8Array,
   view: View,
-): Promise<Uint8Array> => signed(tools, publishingKey, await encrypt(tools, secret, pack(view)));
+): Promise<Uint8Array> => signed(tools, publishingKey, await encrypt(tools, secret, pack(view), viewVersion));
 
 /** An ending is a view without a body. */
 export const endingOf = (tools: Tools, publishingKey: Uint8Array): Uint8Array =>
@@ -208,7 +201,7 @@ export async function openView(
     if (!tools.curves.verify(publisher, derive('view', body), bytes.subarray(0, signatureBytes)))
       return 'damaged';
     if (body.length === 0) return 'ended';
-    if (body[0] !== formatVersion) return 'newer';
+    if ((body[0] ?? 0) > viewVersion) return 'newer';
     return JSON.parse(new TextDecoder().decode(inflateSync(await decrypt(tools, secret, body)))) as View;
   } catch {
     return 'damaged';

@@ -478,8 +478,7 @@ test(
     ]);
     ask('Allergies?', false);
     await expect.element(page.getByText(/“555 02” \(to “Phone\?”\)$/)).toBeVisible();
-    // Version 1.4 would publish every reply that has its mark.
-    expect([sharesReplies(document), document.root.get('sharedQuestion')]).toEqual([true, null]);
+    expect([sharesReplies(document), document.root.get('sharedQuestion')]).toEqual([true, 'Allergies?']);
   },
 );
 

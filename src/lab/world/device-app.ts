@@ -7,7 +7,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { SeededRandom } from '../../base/random.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { RaftGroupClient } from '../../replica/raft-group/client.ts';
-import type { RaftGroupEvent } from '../../replica/raft-group/config.ts';
+import { raftGroupTuningDefault, type RaftGroupEvent } from '../../replica/raft-group/config.ts';
 import { primaryTab } from '../../replica/raft-group/primary-tab.ts';
 import { RaftGroup } from '../../replica/raft-group/raft-group.ts';
 import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
@@ -25,7 +25,7 @@ import { DecidedRequests } from '../../services/bookings/decided-requests.ts';
 import { isAmong, RequestSubmitter } from '../../services/bookings/request-submitter.ts';
 import type { Booking } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
-import { fixedVoters, labTuning } from './founding.ts';
+import { fixedVoters } from './founding.ts';
 import { GuardedPage, type Guard } from './guarded-page.ts';
 
 /** The documents of an experiment's space beside its first page. */
@@ -105,7 +105,7 @@ export class DeviceApp {
     if (contents !== undefined) this.#fill(contents);
     const stored = node.device.load();
     const isFounder = !hasFixedVoters && contents !== undefined;
-    const tuning = hasFixedVoters ? fixedVoters : labTuning;
+    const tuning = hasFixedVoters ? fixedVoters : raftGroupTuningDefault;
     const random = this.#random.split('group');
     process.join(
       host => new RaftGroup(host, { stored, tabIndex: primaryTab, isFounder, traits, random, tuning }),

@@ -13,9 +13,8 @@ import { signatureOf } from '../../sim/signer.ts';
 import type { World } from '../../sim/sync/world.ts';
 import type { DeviceIndex } from '../../recording/experiment.ts';
 
-export const labTuning: RaftGroupTuning = { ...raftGroupTuningDefault, formsEagerly: false };
 export const fixedVoters: RaftGroupTuning = {
-  ...labTuning,
+  ...raftGroupTuningDefault,
   bounds: { ...raftGroupTuningDefault.bounds, areVotersFixed: true },
 };
 

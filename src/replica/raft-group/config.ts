@@ -24,11 +24,6 @@ export interface RaftGroupTuning {
   /** How long a hold (a timed reservation) on a booking sheet lasts: time to ask at home. */
   readonly holdMs: number;
   readonly bounds: PolicyBounds;
-  /**
-   * The group forms without waiting for timers (AGREE40). The Lab turns it off, so that shared links replay
-   * as they were recorded.
-   */
-  readonly formsEagerly: boolean;
 }
 /**
  * An election timeout of 1.25 to 2.5 s; tuned on `raft-day` (docs/simulation.md), whose ticks are
@@ -41,7 +36,6 @@ export const raftGroupTuningDefault: RaftGroupTuning = {
   hiddenMs: 1000,
   holdMs: 120_000,
   bounds: { ...policyBoundsDefault, learnersMax: 56, everyTabLearns: true },
-  formsEagerly: true,
 };
 
 export interface RaftGroupConfig {

@@ -44,7 +44,7 @@ export function raftGroupContextOf(
     relay,
     attention: new Attention(config, tuning.hiddenMs, knownMembers),
     doubles: new Doubles(host, config.isTakenOver === true),
-    sender: new RaftGroupSender(host, knownMembers, relay, tuning.formsEagerly),
+    sender: new RaftGroupSender(host, knownMembers, relay),
     primaryTab:
       config.tabIndex === primaryTab ? new PrimaryTab(host, config.stored, config.random) : undefined,
   };

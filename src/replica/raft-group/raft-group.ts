@@ -205,7 +205,7 @@ export class RaftGroup {
   /** Once a member has started or a configuration is applied, takes the next step before the tick (AGREE40). */
   #form(): void {
     const { driver, isStopped } = this.#local;
-    if (!this.#context.tuning.formsEagerly || driver === undefined || driver.isFrozen || isStopped) return;
+    if (driver === undefined || driver.isFrozen || isStopped) return;
     const before = this.#formed;
     if (driver === before.driver && driver.configuration === before.configuration) return;
     this.#formed = { driver, configuration: driver.configuration };

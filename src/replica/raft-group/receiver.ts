@@ -29,7 +29,7 @@ export class RaftGroupReceiver {
     const message = this.#decode(peer, bytes);
     if (message?.type === 'relayed') this.#context.relay.came(peer, message.relayed);
     else if (message !== undefined) {
-      if (message.type === 'standing' && this.#context.tuning.formsEagerly) this.#meet(peer, message);
+      if (message.type === 'standing') this.#meet(peer, message);
       this.#route(peer, message);
       const said = message.type === 'standing' ? this.#context.knownMembers.of(peer) : undefined;
       if (said !== undefined && said.member === this.#local.driver?.id) this.#context.doubles.received(peer);

@@ -36,7 +36,6 @@ export class RaftGroupSender {
   readonly #host: RaftGroupHost;
   readonly #knownMembers: KnownMembers;
   readonly #relay: Relay;
-  readonly #formsEagerly: boolean;
   readonly #sent = new Map<LinkId, Sent>();
   readonly #relayed = new Map<ReplicaId, Sent>();
   /** When a routine heartbeat was last relayed to each peer. */
@@ -45,8 +44,7 @@ export class RaftGroupSender {
   #isLeader = false;
   #epochRecordSentMs = -Infinity;
 
-  constructor(host: RaftGroupHost, knownMembers: KnownMembers, relay: Relay, formsEagerly: boolean) {
-    this.#formsEagerly = formsEagerly;
+  constructor(host: RaftGroupHost, knownMembers: KnownMembers, relay: Relay) {
     this.#host = host;
     this.#knownMembers = knownMembers;
     this.#relay = relay;
@@ -75,7 +73,7 @@ export class RaftGroupSender {
       }
       links.add(linkId);
       const sent = this.#sent.get(linkId);
-      const isNewEpoch = this.#formsEagerly && sent?.epochId !== epochId;
+      const isNewEpoch = sent?.epochId !== epochId;
       if (!isNewEpoch && !isDue(sent, bytes, nowMs, statusEveryMs)) continue;
       this.#sent.set(linkId, { bytes, atMs: nowMs, epochId });
       // When a link begins its control lane may open a moment later, and lose what comes before.

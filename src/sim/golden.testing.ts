@@ -7,12 +7,12 @@ import { runPlan } from './sync/run.ts';
 import { scenarioOf } from './sync/scenarios.ts';
 
 export const goldenRuns: readonly (readonly [scenario: string, seed: string, hash: string])[] = [
-  ['sync', '1', '4e9f07c38b7463a8'],
-  ['sync', '4', '2ee2a39adee52466'],
-  ['sync', '9', '75b5c43ff19e0223'],
-  ['the-network-is-reliable', '0', 'a1bd8305c48a5792'],
-  ['crash-recovery', '0', '4fa9c76a2bf30e0f'],
-  ['byzantine-oversized', '0', '6ba35e4ab8f82c46'],
+  ['sync', '1', 'b0334856678324a3'],
+  ['sync', '4', '469b3b8a724cd27f'],
+  ['sync', '9', '9d7fdb88435a5ae2'],
+  ['the-network-is-reliable', '0', 'a928d2936566cf69'],
+  ['crash-recovery', '0', 'd496566345460720'],
+  ['byzantine-oversized', '0', 'cb19bdf87db5276e'],
 ];
 const minutes = 0.5;
 

@@ -49,8 +49,8 @@ test(
   { tags: 'rest' },
   async () => {
     const deeds = [
-      [3000, lock(ana, true)],
-      [3000, lock(eli + 1, false)],
+      [4000, lock(ana, true)],
+      [4000, lock(eli + 1, false)],
     ] as const;
     expect(await played({ tabs: [ana], deeds })).toMatchObject({ twoRoots: 1, stayers: 3 });
   },

@@ -27,6 +27,7 @@ import { MemoryStore } from '../src/storage/memory-store.ts';
 import type { PackReader, Store } from '../src/storage/store.ts';
 import { decodeBatch } from '../src/sync/batch.ts';
 import { nobleCrypto } from '../src/base/crypto.ts';
+import { unbundled } from '../src/sync/bundle.ts';
 import { decodeSyncMessage } from '../src/sync/messages.ts';
 import { committingThrough } from './committing-through.ts';
 import { openDevice } from '../src/space/process/device.ts';
@@ -140,7 +141,7 @@ async function main(): Promise<void> {
     refusals: Object.fromEntries(replica.refusals.entries()),
   });
   const wire = new Wire(bytes => {
-    reportPromises(replica, bytes);
+    for (const message of unbundled(bytes)) reportPromises(replica, message);
   });
   const store = plant === 'hasty' ? hasty(level) : level;
   const driver = drive(replica, wire, store, device.signingKey, reach);

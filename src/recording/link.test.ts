@@ -10,7 +10,7 @@ import { forMsMax } from './read-experiment.ts';
 const hash = '7ce1e8abeef7bc99';
 const moments = fc.tuple(fc.oneof(experiments(), groupExperiments()), fc.nat(forMsMax));
 
-test('only a link with a protocol has version 2, so that released Labs open all others', () => {
+test('a link opens its experiment, with a protocol or without', () => {
   const plain = {
     version: 1,
     seed: 's',
@@ -22,17 +22,13 @@ test('only a link with a protocol has version 2, so that released Labs open all 
     steps: [],
   } as const;
   const rules = { protocol: { name: 'gossip', settings: { fanout: -2, mode: 'push' } } };
-  const newer = {
+  const withProtocol = {
     ...plain,
     rules,
     steps: [{ atMs: 1, type: 'ask', device: 0, request: 'add tea' }],
   } as const;
-  for (const [experiment, start] of [
-    [plain, /^A[Q-Za-f]/],
-    [newer, /^A[g-v]/],
-  ] as const) {
+  for (const experiment of [plain, withProtocol]) {
     const link = linkTo({ experiment, atMs: 5, hash: '0'.repeat(16) });
-    expect(link).toMatch(start);
     expect(openLink(link)).toMatchObject({ type: 'moment', experiment });
   }
 });

@@ -46,6 +46,8 @@ test(
           copies: { holding: 2, known: 2 },
           signaling: 'connected',
           mustReopen: false,
+          mustUpdate: false,
+          outdated: [],
           removed: false,
           synced: true,
           alone: false,

@@ -61,12 +61,14 @@ async function replaceFile(file: string, encrypted: Uint8Array): Promise<void> {
 
 export async function importFrom(
   file: string,
-  { keys, replica, driver }: SpaceRuntime,
+  { keys, replica, driver, platform }: SpaceRuntime,
 ): Promise<IngestResult> {
-  return ingestBackup(nobleCrypto, keys, await readFile(file), {
+  const result = await ingestBackup(nobleCrypto, keys, await readFile(file), {
     replica,
     driver,
     run: effects => driver.run(effects),
     patienceMs,
   });
+  if (result.added > 0) await platform.disk.restoreMark?.set();
+  return result;
 }

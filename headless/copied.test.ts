@@ -88,6 +88,7 @@ test('[PEER6] a copied or restored folder is another member of the Raft group, w
     },
     log: { ...foundingLog([7]), hardState: { term: 5, votedFor: 7, commitIndex: 1 } },
     before: [],
+    former: [],
   };
   const opened = async (at: string, moved = false) => {
     const store = await LevelStore.open(at);

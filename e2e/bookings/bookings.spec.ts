@@ -1,5 +1,6 @@
 /** Bookings: what must be decided once, by a group of devices that come and go. */
 import { atRest } from '../../src/app/testing/at-rest.ts';
+import { askToRemove, button, pressAndFollow } from '../access/access-screens.ts';
 import { Booker, bookers, errorsOf, five, leaderOf, sidesOf, split } from './booking.ts';
 import { soonStable } from './group-tuning.ts';
 import { expect, test } from '../support/test.ts';
@@ -100,19 +101,21 @@ test(
     await bo.page.close();
     expect(await ana.slot('Table 4').locator('.owner').count()).toBe(0);
     // Another tab of the same device, which nobody tells of the request.
-    const again = await context.newPage();
-    await again.goto(link);
+    const writer = await Writer.open(context, link);
+    const again = writer.page;
     await expect(ana.slot('Table 4').locator('.owner')).toHaveText(/Bo/);
     await expect(again.locator('ws-bookings .wish .words')).toHaveText('Confirmed');
 
     // The one that decides is lost for good: the other goes on with what was agreed, once its
-    // person says so.
+    // person has made themselves the admin.
     await ana.page.context().close();
     await expect(again.locator('ws-bookings .deciding')).toContainText('so new bookings wait');
-    await again.clock.setFixedTime(Date.now() + 22 * 24 * 3_600_000);
     await again.getByText('Is a device lost?').click();
-    await again.getByRole('button', { name: 'They’re gone for good…' }).click();
-    await again.getByRole('button', { name: 'Confirm here from now on' }).click();
+    await expect(again.locator('ws-bookings .take-over')).toContainText('Only an admin');
+    await askToRemove(writer, 'Ana');
+    await button(writer, 'Take over this space…').click();
+    await pressAndFollow(writer, 'Ask the others to agree');
+    await again.keyboard.press('Escape');
     await expect(again.locator('ws-bookings .deciding')).toContainText('You confirm bookings.');
     await expect(again.locator('ws-bookings .wish .words')).toHaveText(/^Confirmed/);
     await again.getByRole('button', { name: 'Book Table 5' }).click();

@@ -163,8 +163,6 @@ for (const [name, subjectIn] of Object.entries(subjects))
       for (const slot of ['Boat', 'Cabin']) await ana.offer(slot);
       await ana.book('Boat');
       await expect(ana.wish('Boat')).toHaveText('Confirmed');
-      // Only the leader's entries have a time.
-      await expect.poll(() => ana.page.evaluate(() => peerloom!.session.group.decidedMs)).toBeGreaterThan(0);
       expect(await ana.leads()).toBe(false);
       if (name.includes('library')) return;
 

@@ -127,7 +127,6 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
   bo = await visit(bos);
   await expect(bo.wish('Boat')).toHaveText('Confirmed');
   await expect(bo.page.getByRole('button', { name: 'Book Cabin' })).toBeVisible();
-  expect(await bo.page.evaluate(() => globalThis.peerloom?.session.group.decidedMs)).toBeGreaterThan(0);
   await leave(bo.writer);
 
   const cleo = await visit(cleos, link, 'Cleo');

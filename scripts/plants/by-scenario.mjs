@@ -7,6 +7,7 @@ import { pbftPlants } from './pbft.mjs';
 import { operationPlants } from './raft-operation.mjs';
 import { plants as raftPlants } from './raft.mjs';
 import { schedulerPlants } from './schedulers.mjs';
+import { takeoverPlants } from './takeovers.mjs';
 import { tendermintPlants } from './tendermint.mjs';
 import { erasurePlants } from './access.mjs';
 import { yearPlants } from './year.mjs';
@@ -36,6 +37,7 @@ const ofOwnWorlds = {
   ...schedulerPlants,
   files: filePlants,
   locks: lockPlants,
+  takeovers: takeoverPlants,
   mailbox: mailboxPlants,
   packs: packPlants,
   year: [...yearPlants, ...erasurePlants],

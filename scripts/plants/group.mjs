@@ -17,7 +17,7 @@ export const plants = [
       'if (accessHash !== accessHashOf(this.#host) || !mayWrite(this.#host, record.signer)) return false;',
       '',
     ],
-    ['own === undefined || own.accessHash !== accessHash', 'own === undefined'],
+    ['if (own.accessHash !== accessHash)', 'if (false)'],
   ),
   plant(
     'removed-device-signs',

@@ -2,11 +2,19 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from 'vitest';
 import { createSignalingServer, type SignalingServer } from '../../signaling-server/server.ts';
 import { openSpace, type OpenOptions, type Space } from './node.ts';
 
 export const soon = { timeout: 60_000 };
+
+/** Resolves once `member` knows it. */
+export async function makeAdmin(admin: Space, member: Space): Promise<void> {
+  const { deviceId } = member.runtime.replica;
+  await vi.waitFor(async () => expect(await admin.locks.addAdmin(deviceId)).toBe(true), soon);
+  await member.locks.candidates();
+  await vi.waitFor(() => expect(member.locks.state.admins).toContain(deviceId), soon);
+}
 
 export function useSpaces() {
   let server: SignalingServer;

@@ -353,6 +353,11 @@ export function refusalText(refusal: RecoveryRefusal, further: string | undefine
         'booking.refusal.knowsNothing',
         'This device doesn’t know about earlier bookings. Do this on a device that does.',
       );
+    case 'not-admin':
+      return t(
+        'booking.refusal.notAdmin',
+        'Only an admin can confirm bookings without it. If no admin is left, open Share and make a new link: you can then take over this space.',
+      );
     case 'under-way':
       return t('booking.refusal.underWay', 'This device is taking over…');
   }

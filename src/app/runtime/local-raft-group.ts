@@ -122,16 +122,10 @@ export class LocalRaftGroup implements RaftGroupSession {
     return this.persons?.tracesOf(requests, this.#nameOf) ?? [];
   }
 
-  get decidedMs(): number | undefined {
-    return this.#joined?.group.decisions.record.lastDecidedMs(Date.now());
-  }
-  quietDays(): number | undefined {
-    return this.client?.quietDays();
-  }
   recoverable(): RecoveryRefusal | undefined {
     return this.#joined === undefined ? { reason: 'under-way' } : this.#joined.takeover.recoverable();
   }
-  recover(): RecoveryRefusal | undefined {
-    return this.#joined === undefined ? { reason: 'under-way' } : this.#joined.takeover.recover();
+  async takeOver(): Promise<RecoveryRefusal | undefined> {
+    return (await this.#join()).takeover.takeOver();
   }
 }

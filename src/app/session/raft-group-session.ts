@@ -65,17 +65,13 @@ export interface RaftGroupSession extends Decisions {
   canRelease(device: DeviceId | undefined): boolean;
   /** One sentence for each of these booking requests that another device cancelled. */
   tracesOf(requests: readonly { readonly name: string; readonly who: string }[]): readonly string[];
-  /** Whole days since the voters were last seen; undefined if they never were. */
-  quietDays(): number | undefined;
-  /** When the Raft leader last recorded a decision, in milliseconds since 1970 by its clock. */
-  readonly decidedMs?: number | undefined;
   /** This device got the space from a backup or a vault, and has not been in its Raft group since. */
   readonly isRestored: boolean;
   /** Why the Raft group could not be restarted here now; undefined: one could. */
   recoverable(): RecoveryRefusal | undefined;
   /**
-   * The user declares that most voters are gone for good, or that there never was a Raft group: from now on
+   * An admin declares that most voters are gone for good, or that there never was a Raft group: from now on
    * this device decides.
    */
-  recover(): RecoveryRefusal | undefined;
+  takeOver(): Promise<RecoveryRefusal | undefined>;
 }

@@ -1,10 +1,10 @@
 /**
  * Whether this device got a space from a backup or a vault, and has not been a member of its Raft group
- * since. Such a device may take over confirming bookings without the usual weeks of waiting. The mark is in
+ * since. Such a device may take over confirming bookings although it is no admin yet. The mark is in
  * `localStorage`, where all tabs see it, or else lasts as long as the tab.
  */
 import type { SpaceId } from '../../base/ids.ts';
-import type { RestoreMark } from '../../space/services/takeover.ts';
+import type { RestoreMark } from '../../space/runtime/platform.ts';
 
 const keyOf = (spaceId: SpaceId): string => `peerloom restored ${spaceId}`;
 const unstored = new Map<SpaceId, number>();
@@ -36,6 +36,8 @@ export function setRestored(spaceId: SpaceId, restored: boolean, wallMs = Date.n
 }
 
 export const restoreMarkOf = (spaceId: SpaceId): RestoreMark => ({
-  wallMs: () => restoredMsOf(spaceId),
+  get isSet() {
+    return restoredMsOf(spaceId) !== undefined;
+  },
   clear: () => setRestored(spaceId, false),
 });

@@ -163,8 +163,8 @@ export class StagedRaftGroup extends LocalRaftGroup {
   override recoverable(): RecoveryRefusal | undefined {
     return this.refusal;
   }
-  override recover(): RecoveryRefusal | undefined {
+  override takeOver(): Promise<RecoveryRefusal | undefined> {
     this.recovered++;
-    return this.refusal;
+    return Promise.resolve(this.refusal);
   }
 }

@@ -19,6 +19,7 @@ import {
   type Command,
   type Comparison,
   type KeyRange,
+  type Operation,
   type Result,
   type Transaction,
   type Version,
@@ -138,6 +139,26 @@ export class Machine {
   /** Compacts the store outside the log, so it is only for the first state of an epoch. */
   dropRevisions(): void {
     this.#revisions.compact(this.revision);
+  }
+  /**
+   * @internal For the first state of an epoch: takes over the revisions of `other`, which must not be used
+   * again. The keys that are not `isTaken` keep the values that they have here.
+   */
+  takeStoreOf(other: Machine, isTaken: (key: string) => boolean): void {
+    const notTakenOf = (machine: Machine): readonly Version[] => {
+      const all = machine.range({ from: '' });
+      return all.ok ? all.items.filter(({ key }) => !isTaken(key)) : [];
+    };
+    const operations = [
+      ...notTakenOf(other).map(({ key }): Operation => ({ type: 'delete', key })),
+      ...notTakenOf(this).flatMap(({ key, value }): Operation[] =>
+        value ? [{ type: 'put', key, value }] : [],
+      ),
+    ];
+    this.#revisions = other.#revisions;
+    this.#revisions.transact(operations);
+    // Values of the other may hold times by its clock.
+    this.#nowMs = Math.max(this.#nowMs, other.#nowMs);
   }
   /** A first state with these outcomes. Of two on one place, the first in the list has it. */
   static inheriting(decisions: Iterable<Decision>): Machine {

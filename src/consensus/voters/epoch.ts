@@ -109,6 +109,17 @@ export function mostUpToDate<T extends { readonly log: StoredLog }>(survivors: r
   return best;
 }
 
+/** The state that the log's snapshot and its entries up to `index` give, whether or not they are committed. */
+export function replay({ snapshot, entries }: StoredLog, index: number): Machine {
+  const restored = snapshot === undefined ? undefined : Machine.restore(snapshot.data);
+  assert(restored?.ok !== false, 'a snapshot that was stored can be read');
+  const machine = restored === undefined ? new Machine() : restored.value;
+  for (const entry of entries)
+    if (entry.index > machine.index && entry.index <= index)
+      machine.apply(entry.index, entry.type === 'normal' ? entry.data : new Uint8Array(0));
+  return machine;
+}
+
 /**
  * Makes a new epoch, and the log that it begins with, for the device `signer` with the new member
  * `member`. It also takes entries that were not known to be committed: some of them may have been.
@@ -124,13 +135,7 @@ export function recover(
   const term =
     1 +
     Math.max(...survivors.map(survivor => Math.max(survivor.log.hardState.term, lastOf(survivor.log).term)));
-  const { snapshot } = log;
-  const restored = snapshot === undefined ? undefined : Machine.restore(snapshot.data);
-  assert(restored?.ok !== false, 'a snapshot that was stored can be read');
-  const machine = restored === undefined ? new Machine() : restored.value;
-  for (const entry of log.entries)
-    if (entry.index > machine.index)
-      machine.apply(entry.index, entry.type === 'normal' ? entry.data : new Uint8Array(0));
+  const machine = replay(log, lastIndex);
   const configuration = {
     incoming: [member],
     outgoing: [],

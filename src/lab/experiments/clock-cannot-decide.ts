@@ -196,5 +196,5 @@ export const story: Story = {
         writings.find(({ device }) => device === bo)?.vector.join() === '1,2,0',
     },
   ],
-  hash: '496a57a402ec766e',
+  hash: '3c57059483788c60',
 };

@@ -185,5 +185,5 @@ export const story: Story = {
     },
     { words: 'the verdict holds', isSo: ({ verdicts }) => verdicts.every(({ holds }) => holds) },
   ],
-  hash: 'd709d0194d2e4fcd',
+  hash: '22b48d2a28627929',
 };

@@ -161,7 +161,7 @@ export const story: Story = {
         (recording.verdicts.at(-1)?.atMs ?? 0) > liesMs,
     },
   ],
-  hash: 'c619bd39cea12a31',
+  hash: 'b77c1771676b453f',
 };
 
 const confirmedOn = ({ bookings }: Recording, day: string): readonly number[] => [

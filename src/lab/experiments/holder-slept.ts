@@ -160,7 +160,7 @@ export const story: Story = {
     },
     { words: 'the verdict holds', isSo: ({ verdicts }) => verdicts.every(({ holds }) => holds) },
   ],
-  hash: '13f042bcaaaccd5f',
+  hash: '4324a19bbba3fbf8',
 };
 
 function bothHoldAt(ms: number): (recording: Recording) => boolean {

@@ -171,5 +171,5 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.holds === false,
     },
   ],
-  hash: '6df5ccfe4b30ce22',
+  hash: '4f6d1f00dba6b5d0',
 };

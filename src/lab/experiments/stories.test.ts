@@ -137,9 +137,9 @@ test('every device that has applied a booking shows its owner', { tags: 'slow' }
 });
 
 test('a pre-vote is shown as one, in the old term', { tags: 'rest' }, () => {
-  const { knowledge } = playStory('leader-goes-home', { rules: { voters: [0, 1, 2] }, seed: 'home 1' });
+  const { knowledge } = playStory('leader-goes-home', { rules: { voters: [0, 1, 2] }, seed: 'home 2' });
   const roles = knowledge
-    .filter(({ device, atMs }) => device === 2 && atMs > 5000)
+    .filter(({ device, atMs }) => device === 1 && atMs > 5000)
     .map(({ role, term }) => `${role} ${term}`);
   expect([...new Set(roles)]).toEqual(['follower 1', 'pre-candidate 1', 'candidate 2', 'leader 2']);
 });

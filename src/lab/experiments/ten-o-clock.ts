@@ -134,7 +134,7 @@ export const story: Story = {
   view: majorities,
   experiment: {
     version: 1,
-    seed: 'ten 10',
+    seed: 'ten 19',
     devices: ['Ana', 'Bo', 'Cleo', 'Dov', 'Eli'],
     rules: { voters: [ana, bo, cleo, dov, eli] },
     text: '',
@@ -175,5 +175,5 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: '519a5caf26c8ce10',
+  hash: 'e0324a19b6ed0ccd',
 };

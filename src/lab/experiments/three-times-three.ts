@@ -178,7 +178,7 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: '6ebd2b63cfe2c0b4',
+  hash: '598a33fecce23aed',
 };
 
 function hasNoOwnerBefore(ms: number): (recording: Recording) => boolean {

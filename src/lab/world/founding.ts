@@ -45,6 +45,8 @@ export function found(world: World, voters: readonly DeviceIndex[]): void {
   const nothing = { agreement: [], damaged: [] };
   for (const { device, nonce } of members) {
     const writer = new MemberStateWriter(primaryTab, nothing, undefined);
-    device.disk.commit(writer.begin({ nonce, epochRecord: { record, signature }, log, before: [] }));
+    device.disk.commit(
+      writer.begin({ nonce, epochRecord: { record, signature }, log, before: [], former: [] }),
+    );
   }
 }

@@ -5,7 +5,8 @@ import { accessListNameBytesMax, olderKeysMax } from '../../base/limits.ts';
 import type { RecordBody, Batch } from '../../sync/batch.ts';
 import { idsOf, inForce, type AccessChain } from '../../sync/access/access.ts';
 import { rotateKey, type Ciphers } from '../../sync/access/key-rotation.ts';
-import { encodeRecord, type Grant, type PublicKey } from '../../sync/access/records.ts';
+import type { Grant } from '../../sync/access/grants.ts';
+import { encodeRecord, type PublicKey } from '../../sync/access/records.ts';
 import type { Replica } from '../replica.ts';
 
 export interface Writer {

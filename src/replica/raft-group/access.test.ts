@@ -8,7 +8,7 @@ import { foundingLog } from '../../consensus/raft/driver.ts';
 import { nobleCrypto as crypto } from '../../base/crypto.ts';
 import { Wiring } from '../wiring.ts';
 import { epochIdOf, signedBytes } from './epoch-record.ts';
-import { Groups, spaceId, type Tab, type TabOptions } from './groups.testing.ts';
+import { Groups, spaceId, type Tab, type TabOptions } from '../../sim/raft-group/groups.ts';
 import {
   alwaysOn,
   ask,
@@ -125,7 +125,7 @@ test(
     const { world, ana, bo, eli, cy } = await club();
     const lock = world.lock(ana, [bo, cy]);
     bo.kill();
-    eli.options = { gate: believing(lock) };
+    eli.options = { gate: believing(lock), grants: [] };
     await follow(lock, ana, eli, cy);
     ask(ana, 'with his vote', 2);
     ask(eli, 'his own', 3);
@@ -413,7 +413,7 @@ test('[AGREE26] an epoch record is not sent before it is stored', { tags: 'rest'
   await ana.follow(lock);
   goOn([ana, bo]);
   expect(readMemberState(await ana.store.load(), 0)).toMatchObject({
-    memberState: { epochRecord: ana.group.epochRecord },
+    memberState: { epochRecord: { signature: ana.group.epochRecord?.signature } },
   });
 });
 

@@ -6,7 +6,7 @@ import { toHex } from '../../base/bytes.ts';
 import { counterMax } from '../../base/limits.ts';
 import { nobleCrypto as crypto } from '../../base/crypto.ts';
 import { signedBytes, type SignedEpochRecord } from './epoch-record.ts';
-import { Groups, signatureOf, spaceId, type ModelLock, type Tab } from './groups.testing.ts';
+import { Groups, signatureOf, spaceId, type ModelLock, type Tab } from '../../sim/raft-group/groups.ts';
 import { encodeEpochRecordMessage } from './messages.ts';
 import { accessHashOf } from './writers.ts';
 
@@ -40,14 +40,14 @@ export function renewed(...tabs: readonly [Tab, ...Tab[]]): void {
 }
 
 const hashOf = (gate: ModelLock | undefined) => accessHashOf({ crypto, gate });
-/** The highest epoch there is. Its voter is nobody's member, so it never decides. */
+/** An admin's takeover with the highest epoch there is. Its voter is nobody's member, so it never decides. */
 export function highestEpochRecord(
   { deviceKey }: Pick<Tab, 'deviceKey'>,
   lock?: ModelLock,
 ): SignedEpochRecord {
   const log = { lastTerm: 1, lastIndex: 1, term: 2 };
   const record = { epoch: counterMax, before: 0, signer: toHex(deviceKey), member: 1, ...log };
-  const epochRecord = { record, accessHash: hashOf(lock) };
+  const epochRecord = { record, accessHash: hashOf(lock), grants: [] };
   return { ...epochRecord, signature: signatureOf(deviceKey, signedBytes(crypto, spaceId, epochRecord)) };
 }
 export function tell(from: Tab, to: Tab, epochRecord: SignedEpochRecord): void {

@@ -14,7 +14,6 @@ import type { Driver, DriverEffect } from '../../consensus/raft/driver.ts';
 import {
   attendanceStepMinutes,
   attendedOnceMore,
-  dayOf,
   noAttendance,
   type Attendance,
 } from '../../consensus/voters/attendance.ts';
@@ -46,15 +45,6 @@ function attendancesIn(machine: Machine): readonly Attendance[] {
 }
 /** Those that have ever been there for long enough to be counted. */
 export const devicesOf = (machine: Machine): number => attendancesIn(machine).length;
-
-/**
- * Whole days since any device is known here to have reached the leader; undefined if none ever has. The group
- * must not be restarted while its leader is only away, which with a single voter is most of the time.
- */
-export function quietDaysOf(machine: Machine, wallMs: number): number | undefined {
-  const days = attendancesIn(machine).map(({ day }) => day);
-  return days.length === 0 ? undefined : Math.max(0, dayOf(wallMs) - Math.max(...days));
-}
 
 function encode({ minutes, day }: Attendance): Uint8Array<ArrayBuffer> {
   return new Writer().byte(version).varUint(minutes).varUint(day).finish();

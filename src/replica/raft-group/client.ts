@@ -24,7 +24,6 @@ import {
 } from '../../consensus/machine/commands.ts';
 import { HeldLease } from '../../consensus/machine/held-lease.ts';
 import { Watch } from '../../consensus/machine/watch.ts';
-import { quietDaysOf } from './attendance.ts';
 import type { RaftGroupEvent } from './config.ts';
 import type { RaftGroup } from './raft-group.ts';
 import { heldUntilMs } from './holds.ts';
@@ -301,11 +300,6 @@ export class RaftGroupClient {
    */
   heldUntilMs(requestId: string): number | undefined {
     return this.#read(group => group.machine && heldUntilMs(group.machine, requestId));
-  }
-
-  /** Whole days since any device is known here to have reached the leader; undefined if none ever has. */
-  quietDays(): number | undefined {
-    return this.#read(group => group.machine && quietDaysOf(group.machine, this.#clock.wallMs()));
   }
 
   // ── Places in hand ────────────────────────────────────────────────────────────────────────────────────────

@@ -6,6 +6,7 @@ import type { Outcome } from '../../consensus/driver/effects.ts';
 import { policyBoundsDefault, type PolicyBounds } from '../../consensus/voters/policy.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { StoredSpace } from '../../storage/store.ts';
+import type { Grant } from '../../sync/access/grants.ts';
 import type { Effect, Token } from '../effects.ts';
 import type { Traits } from './messages.ts';
 
@@ -38,6 +39,14 @@ export const raftGroupTuningDefault: RaftGroupTuning = {
   bounds: { ...policyBoundsDefault, learnersMax: 56, everyTabLearns: true },
 };
 
+/** What the access lists do not say about admins. Keys are in hex. */
+export interface AdminSource {
+  /** Whether the space's first secret was derived from this key. */
+  isFounder(deviceKey: string): boolean;
+  /** The grants that make this device an admin, if there are any. */
+  ownGrants(): readonly Grant[] | undefined;
+}
+
 export interface RaftGroupConfig {
   readonly stored: Pick<StoredSpace, 'agreement' | 'damaged'>;
   /** Selects this tab's rows in the store that the device's tabs share. */
@@ -46,6 +55,10 @@ export interface RaftGroupConfig {
   readonly isTakenOver?: boolean;
   /** This device made the space, and nobody can have founded its group before. */
   readonly isFounder: boolean;
+  /** It founds in a later opening than the space's first, so another device may have begun a store meanwhile. */
+  readonly foundsLate?: boolean;
+  /** Without it, only those that an access list names are admins. */
+  readonly admins?: AdminSource;
   readonly traits: Traits;
   readonly random: Random;
   readonly tuning?: RaftGroupTuning;
@@ -76,6 +89,7 @@ export interface RaftGroupAccess {
     readonly signer: string;
     readonly batch: { readonly id: string };
     readonly older?: readonly unknown[];
+    readonly devices?: readonly { readonly deviceKey: string; readonly role: string }[];
   }[];
   readonly writers: ReadonlySet<string>;
 }

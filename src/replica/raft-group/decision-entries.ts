@@ -12,16 +12,15 @@ import type { Value } from '../../crdt/value.ts';
 export interface Position {
   /** The hash of the epoch record's access lists; empty before the first key rotation. */
   readonly accessHash: string;
+  /** See mandate.ts. */
+  readonly authority: number;
   readonly epoch: number;
   /** The first digits of the key that signed the epoch record. */
   readonly signer: string;
   readonly member: number;
   readonly index: number;
 }
-export interface Entry extends Decision, Position {
-  /** When the leader recorded it, by its clock. Absent if another member did, or an older version. */
-  readonly wallMs?: number | undefined;
-}
+export interface Entry extends Decision, Position {}
 /** The devices that vote. */
 export interface Deciders extends Position {
   readonly devices: readonly DeviceId[];
@@ -35,43 +34,39 @@ export const isSame = (a: WishState, b: WishState): boolean => a.type === b.type
 
 const version = 1;
 
-export function encodeEntry({
-  state,
-  resource,
-  accessHash,
-  epoch,
-  signer,
-  member,
-  index,
-  wallMs,
-}: Entry): Value {
-  const entry = [version, state.type, resource, placeIn(state), accessHash, epoch, signer, member, index];
-  return wallMs === undefined ? entry : [...entry, wallMs];
+export function encodeEntry({ state, resource, ...position }: Entry): Value {
+  return [version, state.type, resource, placeIn(state), ...positionValues(position)];
+}
+/** The null is where version 1.5 has the leader's wall time. */
+function positionValues({ accessHash, authority, epoch, signer, member, index }: Position): Value[] {
+  return [accessHash, epoch, signer, member, index, ...(authority === 0 ? [] : [null, authority])];
 }
 
 /** Any writer can put anything there. */
 export function decodeEntry(requestId: string, value: Value): Entry | undefined {
   if (!Array.isArray(value) || value[0] !== version || !isName(requestId)) return undefined;
-  const [, type, resource, place, accessHash, epoch, signer, member, index, at] = value as readonly unknown[];
+  const [, type, resource, place, accessHash, epoch, signer, member, index, , authority = 0] =
+    value as readonly unknown[];
   if (!isName(resource) || !isName(accessHash) || !isName(signer)) return undefined;
   if (!isCount(place) || !isCount(epoch) || !isCount(member) || !isCount(index)) return undefined;
+  if (!isCount(authority) || authority > epoch) return undefined;
   const entry = {
     wish: requestId,
     resource,
     accessHash,
+    authority,
     epoch,
     signer,
     member,
     index,
-    wallMs: isCount(at) ? at : undefined,
   };
   if (type === 'taken' || type === 'cancelled' || type === 'expired') return { ...entry, state: { type } };
   const isPlace = place >= 1 && place <= placesMax;
   return type === 'confirmed' && isPlace ? { ...entry, state: { type, place } } : undefined;
 }
 
-export function encodeDeciders({ devices, accessHash, epoch, signer, member, index }: Deciders): Value {
-  return [version, 'deciders', devices.join(' '), 0, accessHash, epoch, signer, member, index];
+export function encodeDeciders({ devices, ...position }: Deciders): Value {
+  return [version, 'deciders', devices.join(' '), 0, ...positionValues(position)];
 }
 /** It has the form of an entry, with a type of its own. */
 export function decodeDeciders(value: Value): Deciders | undefined {

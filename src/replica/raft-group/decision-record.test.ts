@@ -4,7 +4,7 @@ import type { Value } from '../../crdt/value.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { DecisionRecord } from './decision-record.ts';
-import { Groups, spaceId, type Tab } from './groups.testing.ts';
+import { Groups, spaceId, type Tab } from '../../sim/raft-group/groups.ts';
 
 let copies = 0;
 /** A replica's copy of the record. Without a tab, it is a reader's. */
@@ -180,20 +180,4 @@ test('the stored form of an entry is read, and anything else is passed over', ()
   document.root.mvRegister('good').set(good);
   expect(owners('monday')).toEqual({ 1: 'good' });
   expect(record.inheritance().decisions.map(({ wish: requestId }) => requestId)).toEqual(['good']);
-});
-
-test('[AGREE31] a reader sees when the leader last decided, unless that clock was far ahead', async () => {
-  const { ana, anas } = await two();
-  const [reader, dayMs] = [copyOf(), 24 * 3_600_000];
-  expect(reader.record.lastDecidedMs(0)).toBeUndefined();
-  for (const [request, day] of [
-    ['first', 10],
-    ['second', 30],
-    ['ahead', 900],
-  ] as const) {
-    book(ana, request, request);
-    anas.record.write(0, day * dayMs);
-  }
-  sync(anas, reader);
-  expect(reader.record.lastDecidedMs(31 * dayMs)).toBe(30 * dayMs);
 });

@@ -17,6 +17,7 @@ import type { WishState } from '../../consensus/machine/commands.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Gate } from '../access/gate.ts';
 import type { RaftGroup } from './raft-group.ts';
+import { authorityOf } from './mandate.ts';
 import { accessHashOf } from './writers.ts';
 import type { Conflict } from '../../consensus/voters/epoch.ts';
 import {
@@ -61,7 +62,6 @@ const entriesAtOnce = 200;
  * this long, so that not all of them write at once.
  */
 const leftToLeaderMs = 5000;
-const aheadMsMax = 24 * 3_600_000;
 
 export class DecisionRecord {
   readonly documentId: DocumentId;
@@ -187,7 +187,8 @@ export class DecisionRecord {
     const isGuess = latest.accessHash !== own.accessHash && ours === undefined && theirs !== inForceRank;
     if (isGuess && (theirs === undefined || latest.epoch <= own.epoch) && !this.#hasEnded(own))
       return undefined;
-    return { epoch: latest.epoch % epochsMax, deciders: this.#latestDeciders?.devices ?? [] };
+    const deciders = this.#latestDeciders?.devices ?? [];
+    return { epoch: latest.epoch % epochsMax, authority: latest.authority, deciders };
   }
   /**
    * Needs no order of access lists: a later leader has overwritten its deciders, or its own access list has a
@@ -252,16 +253,6 @@ export class DecisionRecord {
     );
   }
 
-  /** When a leader last recorded a decision. That shows it alive to those who never connect to it. */
-  lastDecidedMs(nowWallMs: number): number | undefined {
-    this.#read();
-    let lastMs: number | undefined;
-    // A clock that was far ahead must not count as presence for years.
-    for (const { wallMs } of this.#entries.values())
-      if (wallMs !== undefined && wallMs <= nowWallMs + aheadMsMax) lastMs = Math.max(lastMs ?? 0, wallMs);
-    return lastMs;
-  }
-
   /** What a group that starts from the record begins with: its decisions, the latest first. */
   inheritance(): { readonly decisions: readonly Decision[]; readonly epochBefore: number } {
     this.#read();
@@ -275,7 +266,7 @@ export class DecisionRecord {
    * Records what this member knows and the record lacks. Call it when either has changed, and again
    * after the number of milliseconds that it returns.
    */
-  write(nowMs: number, nowWallMs?: number): number | undefined {
+  write(nowMs: number): number | undefined {
     this.#read();
     const { group } = this.#host.replica;
     const [machine, own] = [group?.machine, this.#position];
@@ -293,11 +284,10 @@ export class DecisionRecord {
       const waitMs = this.#missingSinceMs + leftToLeaderMs + (id % leftToLeaderMs) - nowMs;
       if (role !== 'leader' && waitMs > 0) return waitMs;
     }
-    const wallMs = group.member?.status().role === 'leader' ? nowWallMs : undefined;
     for (let at = 0; at < missing.length; at += entriesAtOnce)
       this.#host.transact(this.documentId, document => {
         for (const decision of missing.slice(at, at + entriesAtOnce))
-          document.root.mvRegister(decision.wish).set(encodeEntry({ ...decision, ...own, wallMs }));
+          document.root.mvRegister(decision.wish).set(encodeEntry({ ...decision, ...own }));
       });
     this.#read();
     this.#missingSinceMs = undefined;
@@ -315,17 +305,26 @@ export class DecisionRecord {
     if (epochRecord === undefined || machine === undefined) return undefined;
     const { epoch, signer, member } = epochRecord.record;
     const { accessHash = '' } = epochRecord;
-    return { accessHash, epoch, signer: signer.slice(0, signerDigits), member, index: machine.index };
+    const authority = authorityOf(epochRecord);
+    return {
+      accessHash,
+      authority,
+      epoch,
+      signer: signer.slice(0, signerDigits),
+      member,
+      index: machine.index,
+    };
   }
   readonly #isLater = (entry: Position): boolean => {
     const own = this.#position;
     return own === undefined || this.#compare(entry, own) > 0;
   };
-  /** As epoch records rank (LOCK12, `compareEpochs`), and then by index. */
+  /** As epoch records rank (LOCK12, `compareEpochRecords`), and then by index. */
   readonly #compare = (a: Position, b: Position): number => {
     const status = ({ accessHash }: Position): number => this.#accessListRanks.get(accessHash) ?? 1;
     return (
       status(a) - status(b) ||
+      a.authority - b.authority ||
       a.epoch - b.epoch ||
       Number(a.signer > b.signer) - Number(a.signer < b.signer) ||
       a.member - b.member ||

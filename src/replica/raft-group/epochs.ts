@@ -1,9 +1,11 @@
 /**
  * Starts and follows epochs. An epoch is one Raft group, identified by a signed epoch record.
  *
- *     restore()            sign a record, store it, start with a founding log
- *     recover(), renew()   sign a record, store it, start with our own log as the only voter
- *     a higher record      verify it, store it, start with an empty log as a learner
+ *     found(), restore()                  sign a record, store it, start with a founding log
+ *     recover(), a renewal, a carry-over  sign a record, store it, start with our own log as the only voter
+ *     a higher record                     verify it, store it, start with an empty log as a learner
+ *
+ * `restore` and `recover` are takeovers, and need an admin (mandate.ts).
  */
 import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
@@ -12,34 +14,65 @@ import { type Driver, emptyLog, foundingLog } from '../../consensus/raft/driver.
 import type { Decision } from '../../consensus/machine/bookings.ts';
 import { Machine } from '../../consensus/machine/machine.ts';
 import { recover } from '../../consensus/voters/epoch.ts';
-import { memberIdOf, type SignedEpochRecord } from './epoch-record.ts';
+import { memberIdOf, type SignedEpochRecord, type UnsignedEpochRecord } from './epoch-record.ts';
 import { EpochSigning } from './epoch-signing.ts';
 import type { RaftGroupHost } from './config.ts';
+import { FormerStores, machineOf } from './former-stores.ts';
+import { Mandates } from './mandate.ts';
 import { primaryTab } from './primary-tab.ts';
-import { inFirstTerms, Renewal, withoutRevisions, type OldGroup } from './renewal.ts';
-import { notCancelled, type RecoveryRefusal } from './view.ts';
+import { inFirstTerms, Renewal, withState, type OldGroup } from './renewal.ts';
+import type { FormerStore } from './rows.ts';
+import { isProgramKey } from './store-keys.ts';
+import { notCancelled, viewOf, type RecoveryRefusal } from './view.ts';
 import { accessHashOf, mayWrite } from './writers.ts';
 import type { RaftGroupContext } from './context.ts';
 import { lastTermOf, type LocalMember } from './local-member.ts';
 
+/** On whose authority an epoch begins. */
+type Mandate = Pick<UnsignedEpochRecord, 'grants' | 'heirOf'>;
+
 export class Epochs {
   readonly signing: EpochSigning;
+  readonly formerStores: FormerStores;
+  readonly #mandates: Mandates;
   readonly #context: RaftGroupContext;
   readonly #host: RaftGroupHost;
   readonly #local: LocalMember;
   readonly #renewal: Renewal;
+  /** The id of our epoch, if it has held out against another. */
+  #contested: string | undefined;
 
   constructor(context: RaftGroupContext, local: LocalMember) {
     const { host, config } = context;
     this.#context = context;
     this.#host = host;
     this.#local = local;
-    this.signing = new EpochSigning(
-      host,
-      () => this.#local.memberState?.epochRecord,
-      epochRecord => this.#follow(epochRecord),
-    );
+    this.formerStores = new FormerStores(local);
+    this.#mandates = new Mandates(host, config.admins);
+    this.signing = new EpochSigning(host, this.#mandates, {
+      own: () => this.#local.memberState?.epochRecord,
+      holdsOut: authority => this.holdsOut(authority),
+      follow: epochRecord => this.#follow(epochRecord),
+    });
     this.#renewal = new Renewal(host, this.#context.knownMembers, config.tabIndex === primaryTab);
+  }
+
+  /**
+   * Starts the first epoch. In a new space it has a mandate, so that no record without one outranks it. Later a
+   * group from before mandates may exist, and must stay.
+   */
+  found(): RecoveryRefusal | undefined {
+    if (this.#local.memberState !== undefined) return { reason: 'not-needed' };
+    if (this.#isBusy) return { reason: 'under-way' };
+    const isLate = this.#context.config.foundsLate === true;
+    this.#startEmpty([], 0, isLate ? { storeSinceMs: this.#sinceNow } : { grants: this.#mandates.ownGrants });
+    return undefined;
+  }
+  get #sinceNow(): number {
+    return Math.max(1, Math.round(this.#host.clock.wallMs()));
+  }
+  get #unlessAdmin(): RecoveryRefusal | undefined {
+    return this.#mandates.ownGrants === undefined ? { reason: 'not-admin' } : undefined;
   }
 
   /** Why `restore` would refuse. It needs a member without state that reaches no leader. */
@@ -50,7 +83,7 @@ export class Epochs {
       .some(({ known, peer }) => peer.isConnected && known.role === 'leader');
     const isNeeded =
       this.#local.memberState === undefined || ((this.#local.driver?.machine.index ?? 0) === 0 && !isLed);
-    return isNeeded ? undefined : { reason: 'not-needed' };
+    return isNeeded ? this.#unlessAdmin : { reason: 'not-needed' };
   }
   /**
    * Starts an epoch above `epochBefore` and every known one, whose only state is `decisions`.
@@ -58,7 +91,18 @@ export class Epochs {
    */
   restore(decisions: Iterable<Decision>, epochBefore: number): RecoveryRefusal | undefined {
     const refusal = this.restorable();
-    if (refusal !== undefined) return refusal;
+    if (refusal === undefined)
+      this.#startEmpty(decisions, Math.max(1, epochBefore), {
+        grants: this.#mandates.ownGrants,
+        storeSinceMs: this.#sinceNow,
+      });
+    return refusal;
+  }
+  #startEmpty(
+    decisions: Iterable<Decision>,
+    epochBefore: number,
+    rest: Omit<UnsignedEpochRecord, 'record'>,
+  ): void {
     const memberState = this.#local.memberState;
     const nonce = memberState === undefined ? this.#local.firstNonce : this.#local.newNonce();
     const before = Math.max(epochBefore, memberState?.epochRecord.record.epoch ?? 0);
@@ -67,11 +111,11 @@ export class Epochs {
     const log = foundingLog([member], Machine.inheriting(decisions));
     const { term: lastTerm, index: lastIndex } = log.compacted;
     const record = { epoch: before + 1, before, signer, member, lastTerm, lastIndex, term: lastTerm + 1 };
-    this.signing.sign(record, epochRecord => {
+    this.signing.sign({ ...rest, record }, epochRecord => {
+      const former = this.formerStores.withCurrent();
       this.#local.driver?.freeze();
-      this.#local.replace({ nonce, epochRecord, log, before: memberState?.before ?? [] });
+      this.#local.replace({ nonce, epochRecord, log, before: memberState?.before ?? [], former });
     });
-    return undefined;
   }
 
   /** Why `recover` would refuse. */
@@ -83,7 +127,7 @@ export class Epochs {
     const { reachable, majority } = this.#local.view();
     if (reachable >= majority) return { reason: 'not-needed' };
     const further = this.#peerAhead(driver);
-    return further && { reason: 'behind', further };
+    return further === undefined ? this.#unlessAdmin : { reason: 'behind', further };
   }
   /** A member that is connected, and whose log is more up to date. */
   #peerAhead(driver: Driver): ReplicaId | undefined {
@@ -97,12 +141,12 @@ export class Epochs {
     return undefined;
   }
   /**
-   * Starts the next epoch from the local log, after a user has declared most voters lost. Returns
+   * Starts the next epoch from the local log, after an admin has declared most voters lost. Returns
    * the refusal, or undefined once started.
    */
   recover(): RecoveryRefusal | undefined {
     const refusal = this.recoverable();
-    if (refusal === undefined) this.#startFromOwnLog(this.#oldGroup());
+    if (refusal === undefined) this.#startFromOwnLog({ grants: this.#mandates.ownGrants }, this.#oldGroup());
     return refusal;
   }
   /** Undefined unless our group is from before the access lists in force. */
@@ -115,18 +159,51 @@ export class Epochs {
     )
       return undefined;
     const isBehind = this.#peerAhead(driver) !== undefined;
-    return { driver, record: epochRecord.record, epochId: this.#local.epochId, isBehind };
+    return {
+      driver,
+      record: epochRecord.record,
+      epochId: this.#local.epochId,
+      isBehind,
+      isContested: this.#contested === this.#local.epochId,
+    };
   }
-  /** Starts a new epoch after a key change, when it is our turn (`renewal.ts`). */
-  renew(nowMs: number): void {
-    const old = this.#oldGroup();
-    if (old === undefined || this.#isBusy || !this.#renewal.isDue(nowMs, old)) return;
-    if (!this.#local.hasStored(old.driver.status().lastIndex)) return;
+  /**
+   * Others have begun an epoch with `authority` under the access lists in force. Ours is from before them. It stays
+   * if it is a later takeover and has its majority, since its renewal will then outrank theirs (AGREE41).
+   */
+  holdsOut(authority: number): boolean {
+    const { driver, memberState, epochId } = this.#local;
+    if (this.#oldGroup() === undefined || (this.#heirs.heirOf?.record.epoch ?? 0) <= authority) return false;
+    const { reachable, majority } = viewOf(
+      this.#host,
+      driver,
+      memberState,
+      this.#context.knownMembers,
+      epochId,
+    );
+    if (reachable < majority) return false;
+    this.#contested = epochId;
+    return true;
+  }
+  /** For an epoch that continues ours without anybody asking. */
+  get #heirs(): Mandate {
+    const own = this.#local.memberState?.epochRecord;
+    return { heirOf: own && this.#mandates.inheritedFrom(own) };
+  }
+
+  /** Starts the epochs that nobody asks for, when it is our turn: `renewal.ts` and `former-stores.ts`. */
+  pass(nowMs: number): void {
+    const [old, missing] = [this.#oldGroup(), this.formerStores.pass(nowMs)];
+    if (this.#isBusy || !(old === undefined ? missing !== undefined : this.#renewal.isDue(nowMs, old)))
+      return;
+    const { driver } = this.#local;
+    if (driver === undefined || !this.#local.hasStored(driver.status().lastIndex)) return;
     // A leader would confirm more while the epoch record is being signed.
-    old.driver.freeze();
-    this.#startFromOwnLog(old);
+    driver.freeze();
+    this.#startFromOwnLog(this.#heirs, old, old === undefined ? missing : undefined);
   }
-  #startFromOwnLog(old: OldGroup | undefined): void {
+  /** With `carried`, the new epoch has that store in place of the log's. */
+  #startFromOwnLog(mandate: Mandate, old: OldGroup | undefined, carried?: FormerStore): void {
     const [driver, memberState] = [this.#local.driver, this.#local.memberState];
     assert(driver !== undefined && memberState !== undefined, 'recovery needs a running member');
     const nonce = this.#local.newNonce();
@@ -140,6 +217,7 @@ export class Epochs {
     const recovered = recover([{ log }], {
       before: Math.max(
         this.#local.supersededBy?.epoch ?? 0,
+        this.#heirs.heirOf?.record.epoch ?? 0,
         old === undefined ? memberState.epochRecord.record.epoch : this.#renewal.epochBefore(old),
       ),
       signer: toHex(this.#host.deviceKey),
@@ -147,14 +225,17 @@ export class Epochs {
     });
     assert(recovered !== undefined, 'there is a survivor');
     const begun = old === undefined ? recovered : inFirstTerms(recovered);
-    this.signing.sign(begun.record, epochRecord => {
+    const first = withState(begun.log, machine => {
+      if (carried !== undefined) machine.takeStoreOf(machineOf(carried), isProgramKey);
+      if (old !== undefined && this.#host.gate?.generation) machine.dropRevisions();
+    });
+    const isEmpty = recovered.record.lastIndex === 0;
+    const storeSinceMs = isEmpty ? this.#sinceNow : (carried ?? memberState.epochRecord).storeSinceMs;
+    this.signing.sign({ ...mandate, record: begun.record, storeSinceMs }, epochRecord => {
+      // Entries may have been committed while the record was being signed.
+      const former = this.formerStores.withCurrent().filter(one => one !== carried);
       driver.freeze();
-      this.#local.replace({
-        nonce,
-        epochRecord,
-        log: old && this.#host.gate?.generation ? withoutRevisions(begun.log) : begun.log,
-        before: memberState.before,
-      });
+      this.#local.replace({ nonce, epochRecord, log: first, before: memberState.before, former });
     });
   }
   /** Also true for a joiner that is not yet admitted as a writer. */
@@ -163,14 +244,16 @@ export class Epochs {
     return this.signing.isSigning || (this.#local.writes.isBusy && this.#local.driver === undefined);
   }
 
-  /** Joins a higher epoch. Bookings confirmed so far are remembered, to detect conflicts. */
+  /** Joins a higher epoch. The bookings and the store so far are remembered, to detect conflicts. */
   #follow(epochRecord: SignedEpochRecord): void {
+    const machine = this.#local.machineAt(0);
     const earlier = this.#local.memberState?.before ?? [];
-    const kept = epochRecord.accessHash === undefined ? earlier : notCancelled(earlier, this.#local.driver);
+    const kept = epochRecord.accessHash === undefined ? earlier : notCancelled(earlier, machine);
     const before = new Map(kept.map(booked => [booked.wish, booked]));
-    for (const booked of this.#local.driver?.machine.confirmed() ?? []) before.set(booked.wish, booked);
+    for (const booked of machine?.confirmed() ?? []) before.set(booked.wish, booked);
+    const former = this.formerStores.withCurrent();
     this.#local.driver?.freeze();
     const nonce = this.#local.memberState === undefined ? this.#local.firstNonce : this.#local.newNonce();
-    this.#local.replace({ nonce, epochRecord, log: emptyLog(), before: [...before.values()] });
+    this.#local.replace({ nonce, epochRecord, log: emptyLog(), before: [...before.values()], former });
   }
 }

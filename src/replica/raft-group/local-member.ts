@@ -8,11 +8,18 @@ import { toHex } from '../../base/bytes.ts';
 import { Driver, emptyLog, inheritedLog, type DriverEffect } from '../../consensus/raft/driver.ts';
 import type { StoredLog } from '../../consensus/raft/log-storage.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
+import { replay } from '../../consensus/voters/epoch.ts';
 import { epochIdOf, memberIdOf, nonceBytes, type SignedEpochRecord } from './epoch-record.ts';
 import type { RaftGroupHost, RaftGroupEvent } from './config.ts';
 import type { MemberStatus } from './messages.ts';
 import { Questions } from './questions.ts';
-import { readMemberState, MemberStateWriter, withoutRestricted, type MemberState } from './rows.ts';
+import {
+  readMemberState,
+  MemberStateWriter,
+  withoutRestricted,
+  type FormerStore,
+  type MemberState,
+} from './rows.ts';
 import { nowhere } from './sender.ts';
 import { shownRole, supersededView, viewOf, type RaftGroupView, type LaterEpoch } from './view.ts';
 import { RowQueue } from './row-queue.ts';
@@ -78,6 +85,29 @@ export class LocalMember {
   hasStored(index: number): boolean {
     const { compacted, entries } = this.#driver?.stored() ?? emptyLog();
     return (entries.at(-1) ?? compacted).index >= index;
+  }
+  /**
+   * The state with the log's entries up to `index`, and at least those that are known to be committed. A member
+   * that has just started has applied none of them.
+   */
+  machineAt(index: number): Machine | undefined {
+    const log = this.#driver?.stored() ?? this.#memberState?.log;
+    if (log === undefined) return undefined;
+    const lastIndex = (log.entries.at(-1) ?? log.compacted).index;
+    const upTo = Math.min(lastIndex, Math.max(index, log.hardState.commitIndex));
+    const applied = this.#driver?.machine;
+    return applied !== undefined && applied.index >= upTo ? applied : replay(log, upTo);
+  }
+  forget(store: FormerStore): void {
+    if (this.#memberState === undefined) return;
+    const former = this.#memberState.former.filter(one => one !== store);
+    this.#memberState = { ...this.#memberState, former };
+    // If the disk refuses this, the store is read again at the next opening, and found to be accounted for.
+    this.#host.emit({
+      type: 'keep-rows',
+      token: this.#host.newToken(),
+      transaction: this.#writer.keepFormer(former),
+    });
   }
   view(): RaftGroupView {
     const view = viewOf(

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { equalBytes } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { Groups, stepMs, type Tab } from './groups.testing.ts';
+import { Groups, stepMs, type Tab } from '../../sim/raft-group/groups.ts';
 import { inHandKeyOf } from './rows.ts';
 
 const raffle = 'raffle';

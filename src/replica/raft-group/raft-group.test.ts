@@ -7,7 +7,7 @@ import { FencedResource } from '../../consensus/machine/held-lease.ts';
 import { utf8 } from '../../base/bytes.ts';
 import { thereMinutesOf } from './attendance.ts';
 import type { Answer, Locked, Wished, Written } from './client.ts';
-import { Groups, stepMs, tuning, type Tab } from './groups.testing.ts';
+import { Groups, stepMs, tuning, type Tab } from '../../sim/raft-group/groups.ts';
 
 async function five(): Promise<{ world: Groups; tabs: readonly Tab[] }> {
   const world = new Groups();
@@ -247,10 +247,6 @@ test(
     await ana.open();
     world.until(() => minutesOf(bo) === 10);
     expect(minutesOf(ana)).toBe(5);
-    expect(bo.client.quietDays()).toBe(0);
-    ana.kill();
-    world.nowMs += 22 * 24 * 60 * 60_000;
-    expect(bo.client.quietDays()).toBe(22);
   },
 );
 

@@ -21,7 +21,7 @@ import type { RaftGroupConfig, RaftGroupHost } from './config.ts';
 import { Leadership } from './leadership.ts';
 import { devicesIn, type PlacesInHand } from './places-in-hand.ts';
 import type { RaftGroupView, LaterEpoch, RecoveryRefusal } from './view.ts';
-import { rankOf } from './writers.ts';
+import { rankOf } from './mandate.ts';
 import { Epochs } from './epochs.ts';
 import { raftGroupContextOf, type RaftGroupContext } from './context.ts';
 import { RaftGroupReceiver } from './receiver.ts';
@@ -65,6 +65,14 @@ export class RaftGroup {
     return memberState?.epochRecord.accessHash === undefined || (this.machine?.index ?? 0) > 0
       ? []
       : memberState.before;
+  }
+  /** The epoch began without a store that this member has, and is about to be replaced by one with it. */
+  get lacksStore(): boolean {
+    return this.#epochs.formerStores.missing !== undefined;
+  }
+  /** It keeps the store of an earlier epoch, for which this one has not accounted yet. */
+  get hasFormerStores(): boolean {
+    return (this.#local.memberState?.former.length ?? 0) > 0;
   }
   /** The current epoch's signed record, for diagnostics. */
   get epochRecord(): SignedEpochRecord | undefined {
@@ -147,7 +155,7 @@ export class RaftGroup {
    * (AGREE33).
    */
   supersede(later: LaterEpoch | undefined): void {
-    this.#local.supersededBy = later;
+    this.#local.supersededBy = later && this.#epochs.holdsOut(later.authority) ? undefined : later;
     this.#local.notifyIfChanged();
   }
   get supersededBy(): LaterEpoch | undefined {
@@ -162,7 +170,7 @@ export class RaftGroup {
 
   /** Starts the first epoch. Returns the refusal, or undefined once started. */
   found(): RecoveryRefusal | undefined {
-    return this.#local.memberState === undefined ? this.restore([], 0) : { reason: 'not-needed' };
+    return this.#epochs.found();
   }
   restorable(): RecoveryRefusal | undefined {
     return this.#epochs.restorable();
@@ -254,7 +262,7 @@ export class RaftGroup {
   #advance(nowMs: number): void {
     this.#local.driver?.setPriority(this.#local.priority);
     this.#local.carryOut(this.#local.driver?.pass(nowMs) ?? []);
-    this.#epochs.renew(nowMs);
+    this.#epochs.pass(nowMs);
     if (this.#local.driver !== undefined) this.#leadership.observe(this.#local.driver);
     if (this.#local.driver?.isLeader === true && !this.#local.driver.isFrozen)
       this.#lead(nowMs, this.#local.driver);

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { relayedBytesMax, relayHopsMax } from '../../base/limits.ts';
-import { Groups, type Tab } from './groups.testing.ts';
+import { Groups, type Tab } from '../../sim/raft-group/groups.ts';
 import { decodeRaftGroupMessage, encodeRelayed, type Relayed } from './messages.ts';
 
 const slot = { resource: 'sheet/sat', places: 1, place: 1 };

@@ -39,6 +39,8 @@ export interface OldGroup {
   readonly epochId: string | undefined;
   /** A member that is reached has a longer log. */
   readonly isBehind: boolean;
+  /** An epoch with less authority has begun under the access lists in force. */
+  readonly isContested: boolean;
 }
 
 export class Renewal {
@@ -79,7 +81,7 @@ export class Renewal {
       const hasCompany = this.#company.some(
         peer => peer.deviceId !== this.#host.deviceId && (peer.epochId ?? epochId) === epochId,
       );
-      return hasSigner || (isTrusted && hasCompany) ? 'leader' : undefined;
+      return hasSigner || old.isContested || (isTrusted && hasCompany) ? 'leader' : undefined;
     }
     if (!hasSigner || old.isBehind) return undefined;
     const { incoming, outgoing } = driver.configuration;
@@ -140,10 +142,10 @@ interface Begun {
   readonly log: StoredLog;
 }
 
-/** What `recover` has made, without the store's earlier revisions (ERASE9). */
-export function withoutRevisions(log: StoredLog): StoredLog {
+/** What `recover` has made, with another first state. */
+export function withState(log: StoredLog, change: (machine: Machine) => void): StoredLog {
   const machine = log.snapshot && Machine.restore(log.snapshot.data);
   if (log.snapshot === undefined || machine?.ok !== true) return log;
-  machine.value.dropRevisions();
+  change(machine.value);
   return { ...log, snapshot: { ...log.snapshot, data: machine.value.snapshot() } };
 }

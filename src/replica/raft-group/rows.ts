@@ -3,7 +3,7 @@
  * index, entries, snapshot), so that no crash leaves one without the other. Each entry has its own row, so
  * that appending one does not rewrite the log.
  *
- *     key = tab index (2, big-endian)  kind (1)  index (8, big-endian, of an entry)
+ *     key = tab index (2, big-endian)  kind (1)  index (8, big-endian, of an entry or a former store)
  *
  * The tabs of one device share a store, and each is a member of its own. If any row of a member is damaged or
  * missing, the member is lost: its votes are no longer known, so it must not vote under its old id, and
@@ -26,11 +26,12 @@ import {
   encodeStoredSnapshot,
 } from '../../consensus/raft/stored-codec.ts';
 import type { Booked } from '../../consensus/machine/bookings.ts';
+import { Machine } from '../../consensus/machine/machine.ts';
 import type { AgreementRow, StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import { nonceBytes, readEpochRecord, writeEpochRecord, type SignedEpochRecord } from './epoch-record.ts';
 
 const version = 1;
-const kinds = { member: 0, snapshot: 1, entry: 2, before: 3, attendance: 4, inHand: 5 } as const;
+const kinds = { member: 0, snapshot: 1, entry: 2, before: 3, attendance: 4, inHand: 5, former: 6 } as const;
 
 /** A member's identity, its epoch and its log. */
 export interface MemberState {
@@ -40,6 +41,15 @@ export interface MemberState {
   readonly log: StoredLog;
   /** What an earlier epoch confirmed, as far as this member knew. */
   readonly before: readonly Booked[];
+  readonly former: readonly FormerStore[];
+}
+
+/** The store of an epoch that this member has left, until a later one has accounted for it (former-stores.ts). */
+export interface FormerStore {
+  /** As in that epoch's record. */
+  readonly storeSinceMs: number | undefined;
+  /** A snapshot of its state machine. */
+  readonly state: Uint8Array;
 }
 
 export type StoredMemberState =
@@ -66,7 +76,7 @@ const tabIndexOf = (key: Uint8Array): number => ((key[0] ?? 0) << 8) | (key[1] ?
 export const attendanceKeyOf = (tabIndex: number): Uint8Array => keyOf(tabIndex, kinds.attendance);
 export const inHandKeyOf = (tabIndex: number): Uint8Array => keyOf(tabIndex, kinds.inHand);
 const isMembers = (key: Uint8Array, tabIndex: number): boolean =>
-  tabIndexOf(key) === tabIndex && (key[2] ?? 0) < kinds.attendance;
+  tabIndexOf(key) === tabIndex && key[2] !== kinds.attendance && key[2] !== kinds.inHand;
 const restrictedBit = 0x8000;
 
 type Rows = Pick<StoredSpace, 'agreement' | 'damaged'>;
@@ -130,6 +140,17 @@ function decodeBefore(bytes: Uint8Array): readonly Booked[] {
   return decoded.ok ? decoded.value : [];
 }
 
+function encodeFormer({ storeSinceMs = 0, state }: FormerStore): Uint8Array {
+  return new Writer().byte(version).varUint(storeSinceMs).bytes(state).finish();
+}
+function decodeFormer(bytes: Uint8Array): readonly FormerStore[] {
+  const decoded = decode(bytes, reader => {
+    if (reader.byte() !== version) reader.fail('unknown version');
+    return { storeSinceMs: reader.varUint(counterMax) || undefined, state: reader.bytes(reader.left) };
+  });
+  return decoded.ok && Machine.restore(decoded.value.state).ok ? [decoded.value] : [];
+}
+
 export function readMemberState(stored: Rows, tabIndex: number): StoredMemberState {
   const restricted = readRows(stored, tabIndex | restrictedBit);
   return restricted.type === 'none' ? readRows(stored, tabIndex) : restricted;
@@ -161,9 +182,12 @@ function readRows({ agreement, damaged }: Rows, tabIndex: number): StoredMemberS
   }
   const beforeRow = valueOf(kinds.before);
   const before = beforeRow === undefined ? [] : decodeBefore(beforeRow);
+  const former = agreement.flatMap(({ key, value }) =>
+    isMembers(key, tabIndex) && key[2] === kinds.former ? decodeFormer(value) : [],
+  );
   return {
     type: 'kept',
-    memberState: { nonce, epochRecord, log: { hardState, snapshot, compacted, entries }, before },
+    memberState: { nonce, epochRecord, log: { hardState, snapshot, compacted, entries }, before, former },
   };
 }
 
@@ -213,7 +237,7 @@ export class MemberStateWriter {
   }
 
   /** A new member, in place of all that is there. */
-  begin({ nonce, epochRecord, log, before }: MemberState): StoreTransaction {
+  begin({ nonce, epochRecord, log, before, former }: MemberState): StoreTransaction {
     this.#member = { nonce, epochRecord };
     this.#log = MemoryLogStorage.restored(log);
     const rows: AgreementRow[] = [this.#memberRow()];
@@ -222,7 +246,19 @@ export class MemberStateWriter {
       rows.push({ key: keyOf(this.#rowPrefix, kinds.entry, entry.index), value: encodeStoredEntry(entry) });
     if (before.length > 0)
       rows.push({ key: keyOf(this.#rowPrefix, kinds.before), value: encodeBefore(before) });
-    return this.#transaction(rows, new Set(this.#keys));
+    return this.#transaction([...rows, ...this.#formerRows(former)], new Set(this.#keys));
+  }
+
+  /** Replaces the former stores. */
+  keepFormer(former: readonly FormerStore[]): StoreTransaction {
+    const gone = [...this.#keyBytes].flatMap(([hex, key]) => (key[2] === kinds.former ? hex : []));
+    return this.#transaction(this.#formerRows(former), new Set(gone));
+  }
+  #formerRows(former: readonly FormerStore[]): AgreementRow[] {
+    return former.map((one, at) => ({
+      key: keyOf(this.#rowPrefix, kinds.former, at),
+      value: encodeFormer(one),
+    }));
   }
 
   write(changes: readonly LogChange[]): StoreTransaction {

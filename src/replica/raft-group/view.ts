@@ -6,6 +6,7 @@ import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { membersOf } from '../../consensus/raft/configuration.ts';
 import type { Driver } from '../../consensus/raft/driver.ts';
 import type { Booked } from '../../consensus/machine/bookings.ts';
+import type { Machine } from '../../consensus/machine/machine.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import { conflicts, type Conflict } from '../../consensus/voters/epoch.ts';
 import { protectionOf, type Protection } from '../../consensus/voters/policy.ts';
@@ -79,6 +80,8 @@ export interface RaftGroupView {
  */
 export interface LaterEpoch {
   readonly epoch: number;
+  /** See mandate.ts. */
+  readonly authority: number;
   readonly deciders: readonly DeviceId[];
 }
 
@@ -113,6 +116,8 @@ export type RecoveryRefusal =
   | { readonly reason: 'behind'; readonly further: ReplicaId }
   /** We have no committed state. */
   | { readonly reason: 'knows-nothing' }
+  /** Only an admin takes over. */
+  | { readonly reason: 'not-admin' }
   | { readonly reason: 'under-way' };
 
 /** What this member knows of it. `driver` and `memberState` are undefined while no group is known. */
@@ -171,7 +176,7 @@ export function viewOf(
     epoch: memberState?.epochRecord.record.epoch ?? 0,
     founderKey:
       host.gate === undefined
-        ? memberState?.epochRecord.record.signer
+        ? (memberState?.epochRecord.heirOf ?? memberState?.epochRecord)?.record.signer
         : host.gate.access.accessLists[0]?.signer,
     ...(isLocked && { restrictedEpochId: epochId }),
     role,
@@ -190,13 +195,16 @@ export function viewOf(
     conflicts:
       driver === undefined || memberState === undefined || memberState.before.length === 0 || !isMember
         ? []
-        : conflicts(isLocked ? notCancelled(memberState.before, driver) : memberState.before, driver.machine),
+        : conflicts(
+            isLocked ? notCancelled(memberState.before, driver.machine) : memberState.before,
+            driver.machine,
+          ),
   };
 }
 
 /** Every key rotation begins an epoch, and a booking that is cancelled after it is no conflict. */
-export function notCancelled(booked: readonly Booked[], driver: Driver | undefined): readonly Booked[] {
-  return booked.filter(({ wish: requestId }) => driver?.machine.wish(requestId)?.type !== 'cancelled');
+export function notCancelled(booked: readonly Booked[], machine: Machine | undefined): readonly Booked[] {
+  return booked.filter(({ wish: requestId }) => machine?.wish(requestId)?.type !== 'cancelled');
 }
 
 export function shownRole(role: string): Exclude<MemberRole, 'none'> {

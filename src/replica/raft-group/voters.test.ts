@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { VoterRule } from '../../consensus/voters/policy.ts';
 import { book, follow, renewed } from './access.testing.ts';
-import { Groups, tuning, type Tab } from './groups.testing.ts';
+import { Groups, tuning, type Tab } from '../../sim/raft-group/groups.ts';
 
 const { goneMs, silentMs, stableMs } = tuning.bounds;
 const majorityOf = (voters: 3 | 5): VoterRule => ({ type: 'majority', voters, waitsForSilent: true });

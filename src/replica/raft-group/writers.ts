@@ -6,7 +6,7 @@
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
-import { accessHashBytes, type SignedEpochRecord } from './epoch-record.ts';
+import { accessHashBytes } from './epoch-record.ts';
 import type { RaftGroupHost } from './config.ts';
 
 export function amongWriters(host: RaftGroupHost): RaftGroupHost {
@@ -28,27 +28,15 @@ export function mayWrite({ gate }: RaftGroupHost, deviceKey: string): boolean {
 
 /** The hash by which an epoch record names the access lists in force; undefined in a space that has none. */
 export function accessHashOf({ crypto, gate }: Pick<RaftGroupHost, 'crypto' | 'gate'>): string | undefined {
-  const ids = gate?.access.accessLists.map(({ batch }) => fromHex(batch.id));
-  return ids && toHex(crypto.hashParts('peerloom/charter-locks', ids).subarray(0, accessHashBytes));
+  if (gate === undefined) return undefined;
+  const { accessLists } = gate.access;
+  let hash = accessHashes.get(accessLists);
+  if (hash === undefined) {
+    const ids = accessLists.map(({ batch }) => fromHex(batch.id));
+    hash = toHex(crypto.hashParts('peerloom/charter-locks', ids).subarray(0, accessHashBytes));
+    accessHashes.set(accessLists, hash);
+  }
+  return hash;
 }
-
-/**
- * A string of fixed length that sorts as epoch records rank (LOCK12, `compareEpochs`). A record names its
- * access lists only by a hash. So one from before the lists in force ranks just below those under them, and
- * thus above anything that a removed device begins under the earlier lists.
- */
-export function rankOf(
-  host: Pick<RaftGroupHost, 'crypto' | 'gate'>,
-  { record, accessHash }: SignedEpochRecord,
-): string {
-  const accessLists = host.gate?.access.accessLists ?? [];
-  // Each access list holds one key more than the one before it.
-  const generation = Math.max(0, ...accessLists.map(({ older }) => older?.length ?? 0));
-  const inForce = accessHash === accessHashOf(host) ? 1 + accessLists.length : 0;
-  const { epoch, signer, member } = record;
-  return [hex(generation, 3) + hex(inForce, 2), hex(epoch, 13), signer.slice(0, 16), hex(member, 13)].join(
-    '-',
-  );
-}
-
-const hex = (value: number, digits: number): string => value.toString(16).padStart(digits, '0');
+/** Every tick and every read of the store asks for it. */
+const accessHashes = new WeakMap<object, string>();

@@ -25,9 +25,9 @@ export interface StoreBackend {
 export function groupBackend(client: RaftGroupClient, group: () => RaftGroup | undefined): StoreBackend {
   return {
     state() {
-      const { machine, epochId, rank } = group() ?? {};
+      const { machine, epochId, rank, lacksStore } = group() ?? {};
       if (machine === undefined || epochId === undefined || rank === undefined) return undefined;
-      return machine.index === 0 ? undefined : { machine, epochId, rank };
+      return machine.index === 0 || lacksStore === true ? undefined : { machine, epochId, rank };
     },
     canDecide: () => group()?.view().decides === true,
     ask: (command, done) => client.ask(command, done),

@@ -2,7 +2,7 @@
 import { SeededRandom } from '../../base/random.ts';
 import { ClientTransaction } from '../../consensus/machine/client-transaction.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
-import { Groups, stepMs, type Tab } from '../raft-group/groups.testing.ts';
+import { Groups, stepMs, type Tab } from '../../sim/raft-group/groups.ts';
 import { groupBackend } from './backend.ts';
 import { acquireLock, type LockLease } from './lock.ts';
 import type { Done, StoreOutcome } from './outcome.ts';

@@ -8,11 +8,9 @@ import { prefixRange } from '../../consensus/machine/client-transaction.ts';
 import type { KeyRange } from '../../consensus/machine/commands.ts';
 import { toWellFormed } from '../../crdt/text/surrogates.ts';
 import { immutable, readValue, writeValue, type Value } from '../../crdt/value.ts';
+import { appPrefix, headPrefix } from '../raft-group/store-keys.ts';
 
-/** The prefix of a program's keys and locks. The group's own keys begin with `peerloom/`. */
-export const appPrefix = 'app/';
-/** Every commit puts the head of its epoch, so the heads also show what a takeover has kept. */
-export const headPrefix = 'store/head/';
+export { appPrefix, headPrefix };
 
 /** Leaves room for a prefix within `storeKeyBytesMax`. */
 const nameBytesMax = 900;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { ClientTransaction, prefixRange } from '../../consensus/machine/client-transaction.ts';
 import { Machine } from '../../consensus/machine/machine.ts';
-import { Groups, stepMs, type Tab } from '../raft-group/groups.testing.ts';
+import { Groups, stepMs, type Tab } from '../../sim/raft-group/groups.ts';
 import { Client, oneDecider } from './clients.testing.ts';
 import { appRange } from './keys.ts';
 import { acquireLock, type LockLease } from './lock.ts';
@@ -12,7 +12,8 @@ import { StoreSession } from './session.ts';
 import { SingleNode } from './single-node.ts';
 import { StoreTransaction } from './transaction.ts';
 import { Transactor } from './transactor.ts';
-import { watchRange, type StoreUpdate } from './watch.ts';
+import { storedIn, watchRange, type StoreUpdate } from './watch.ts';
+import { conflictPrefix } from '../raft-group/store-keys.ts';
 
 const put = (key: string) => (tx: StoreTransaction) => tx.put(key, true);
 const takeOver = (tab: Tab): void => tab.run(group => expect(group.recover()).toBeUndefined());
@@ -237,4 +238,50 @@ test('[STORE7] a holder counts its lease from its request, however late the answ
   session.poll();
   const isHeldAt = (atMs: number) => ((nowMs = atMs), lock?.isHeld);
   expect([isHeldAt(4400), isHeldAt(4500)]).toEqual([true, false]);
+});
+
+test(
+  '[AGREE42] a former store outlives a crash, and its largest writes are reported in batches',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs, clients } = await oneDecider();
+    const [ana, bo] = tabs;
+    clients[1].transact(put('kept'));
+    world.split(ana);
+    const longKey = 'k'.repeat(899);
+    for (const last of 'ab')
+      clients[0].transact(tx => tx.put(longKey + last, new Uint8Array(62 * 1024 - 920)));
+    for (const round of [0, 1, 2])
+      clients[0].transact(tx => Array.from({ length: 100 }, (_, at) => tx.put(`${round}/${at}`, at)));
+    world.pass(3000);
+    takeOver(bo);
+    world.pass(3000);
+    world.heal();
+    world.until(() => ana.group.hasFormerStores && ana.group.member !== undefined);
+    ana.kill();
+    await ana.open();
+    world.until(() => !ana.group.hasFormerStores);
+    world.pass(1000);
+    expect(storedIn(bo.group.machine!, prefixRange(conflictPrefix)).size).toBe(302);
+    expect(clients[1].keys()).toEqual({ ok: true, value: ['kept'] });
+    await ana.open();
+    expect(ana.group.hasFormerStores).toBe(false);
+  },
+);
+
+test('[AGREE41] a takeover outlasts the renewal of the epoch that it has replaced', async () => {
+  const { world, tabs, clients } = await oneDecider();
+  const [ana, bo] = tabs;
+  world.split(ana);
+  world.pass(3000);
+  takeOver(bo);
+  clients[1].transact(put('after the takeover'));
+  const lock = world.lock(ana, [bo]);
+  await ana.follow(lock);
+  world.until(() => ana.group.epochRecord?.accessHash !== undefined && ana.group.view().decides);
+  world.heal();
+  await bo.follow(lock);
+  expect(new Client(bo).keys()).toEqual({ ok: true, value: ['after the takeover'] });
+  world.until(() => ana.group.epochId === bo.group.epochId);
+  expect(new Client(ana).keys()).toEqual({ ok: true, value: ['after the takeover'] });
 });

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import type { RaftGroupView } from '../../replica/raft-group/view.ts';
-import { awaySinceMs } from '../../app/documents/bookings/take-over.ts';
 import { awaitedOf, decidingStrings, requestStrings, wouldCopyHelp } from '../../ui/booking-strings.ts';
 import {
   addSlotNode,
@@ -220,18 +219,6 @@ test('a pending request names the absent voters that it waits for, and only as m
   expect(next(2, 2, 3)).toBe('Bo or Cleo is online');
   expect(next(2, 2, 2)).toBe('Bo is online');
   expect(next(3, 2, 3, 4)).toBe('2 of Bo, Cleo and Someone are online');
-});
-
-test('the voters count as away since the one who would complete a majority was last seen', () => {
-  const met = new Map([
-    [device(2), 50],
-    [device(3), 70],
-  ]);
-  const since = (view: RaftGroupView) => awaySinceMs(view, deviceId => met.get(deviceId));
-  expect(since(three(1))).toBe(70);
-  expect(since({ ...three(1), majority: 3 })).toBe(50);
-  met.clear();
-  expect(since(three(1))).toBeUndefined();
 });
 
 test('a hold shows its expiry, and can be confirmed or released; after that time it is no longer held', () => {

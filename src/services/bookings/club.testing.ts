@@ -5,7 +5,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
-import { Groups, type Tab } from '../../replica/raft-group/groups.testing.ts';
+import { Groups, type Tab } from '../../sim/raft-group/groups.ts';
 import { datedTitle, encodeSpan, type Dated } from '../../base/time-span.ts';
 import { addRequest, readBookings, sheetTree } from './booking-sheet.ts';
 import { slotEdits } from './dated-slots.ts';

@@ -103,7 +103,7 @@ export class Bookings {
     this.#cancelled.add(booking.place);
     sheetOf(member).transact(document => markWithdrawn(document, booking.wish));
   }
-  /** Sooner than the app offers it, so the earlier leader is often still at work. */
+  /** False for an editor. The earlier leader is often still at work. */
   takeOver(member: Member): boolean {
     return Bookings.hasSheet(member) && member.takeover.recover() === undefined;
   }

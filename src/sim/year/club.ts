@@ -214,6 +214,7 @@ export class Club {
         announce(`${name} cancels a booking`);
         return this.#bookings.cancel(member);
       case 'takeOver':
+        if (choice % 4 > 0) await this.#makeAdmin(member);
         await member.visit();
         await this.#world.sleep(1000);
         if (!this.#bookings.takeOver(member)) return;
@@ -387,6 +388,13 @@ export class Club {
     const { role, isMoving, leftOut } = member.runtime.locks.state;
     const isCurrent = member.mailboxName === this.founder.mailboxName && !isMoving && leftOut === undefined;
     return isCurrent && role === 'writer' && !member.disk.isFull && Bookings.hasSheet(member);
+  }
+  /** The founder makes `member` an admin, and leaves. */
+  async #makeAdmin(member: Member): Promise<void> {
+    const { founder } = this;
+    if (member === founder || !(await this.#isCurrent(founder)) || !(await this.#isCurrent(member))) return;
+    if (await this.#rights.makeAdmin(founder, member)) this.#handOver(founder);
+    await founder.runtime.close();
   }
   async #succeed(successor: Member, choice: number): Promise<void> {
     const former = this.founder;

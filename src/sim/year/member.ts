@@ -88,8 +88,11 @@ export class Member extends VirtualDevice {
     this.group = group;
     this.decisions = bookings.knownDecisions();
     this.guests = useGuests(runtime, { mailbox: this.mailbox, decisions: this.decisions });
+    const isRestored = (): boolean => this.restoredMs !== undefined;
     this.takeover = new Takeover(runtime, group, bookings, {
-      wallMs: () => this.restoredMs,
+      get isSet() {
+        return isRestored();
+      },
       clear: () => (this.restoredMs = undefined),
     });
     const { device, randomBytes } = runtime.platform;

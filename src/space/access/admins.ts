@@ -19,16 +19,12 @@ import {
   isUnder,
   type AccessChain,
 } from '../../sync/access/access.ts';
+import { grantMessage, grantsMax, readGrants, writeGrants, type Grant } from '../../sync/access/grants.ts';
 import type { Ciphers } from '../../sync/access/key-rotation.ts';
 import {
   areGrantsSigned,
-  grantMessage,
-  grantsMax,
-  readGrants,
   readIds,
-  writeGrants,
   writeIds,
-  type Grant,
   type AccessList,
   type PublicKey,
 } from '../../sync/access/records.ts';

@@ -17,7 +17,7 @@ import { markClosedCleanly, wasClosedCleanly } from './clean-shutdown.ts';
 import { incarnationAfterDeletion } from './delete-in-folder.ts';
 import { openDevice } from './device.ts';
 import { FolderFileStore } from './folder-file-store.ts';
-import { FounderMark } from './founder-mark.ts';
+import { FolderMark } from './folder-mark.ts';
 import { KeyringFile } from './keyring-file.ts';
 import { LevelStore } from './level-store.ts';
 import { mailboxNotesIn } from './mailbox-notes.ts';
@@ -65,8 +65,12 @@ export async function openFolder(
     const { stored, isCopy, isOriginal } = offline
       ? { stored: await store.resume(), isCopy: false, isOriginal: false }
       : await loadOwn(store, folder, { tabIndex: 0, moved });
-    const founder = new FounderMark(dataDir, spaceId);
-    if (isCopy) founder.clear();
+    const founder = new FolderMark(folder, 'MAY-FOUND');
+    const restoreMark = new FolderMark(folder, 'RESTORED');
+    if (isCopy) {
+      founder.clear();
+      await restoreMark.set();
+    }
     if (given === undefined) await founder.set();
     const initial = {
       credentials: { spaceId, secret: locked ? undefined : secret, keyring: keyring.keyring },
@@ -82,6 +86,7 @@ export async function openFolder(
       dataDir,
       readKeyring: () => Promise.resolve(keyring.keyring),
       updateKeyring: change => keyring.persist(change),
+      restoreMark,
       markFounded: () => founder.clear(),
       close: async cleanEnd => {
         await keyring.closed();

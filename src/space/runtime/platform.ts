@@ -63,6 +63,12 @@ export interface SharedDisk {
 }
 
 /** This device's copy of one space, claimed for one replica. */
+/** Set while this device has the space from a backup (AGREE32). */
+export interface RestoreMark {
+  readonly isSet: boolean;
+  clear(): void;
+}
+
 export interface Disk extends Pick<Store, 'load' | 'resume' | 'scrub'> {
   /** No two open replicas of a device have the same one. */
   readonly tabIndex: number;
@@ -81,6 +87,8 @@ export interface Disk extends Pick<Store, 'load' | 'resume' | 'scrub'> {
   updateKeyring(change: (keyring: Keyring | undefined) => Keyring): Promise<Keyring>;
   /** A Raft group is known, so this device must never found one (AGREE2). */
   markFounded(): void;
+  /** In Node. It stays until the Raft group decides again. */
+  readonly restoreMark?: RestoreMark & { set(): Promise<void> };
   /** Calls `replaced` before a batch leaves, if another tab has stored a key other than `secret`. */
   guardKey?(secret: string | undefined, replaced: () => void): void;
   readonly shared?: SharedDisk;

@@ -12,6 +12,7 @@ import type { SpaceId } from '../../base/ids.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import type { ReplicaConfig } from '../../replica/config.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
+import type { RaftGroupConfig } from '../../replica/raft-group/config.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { StoredSpace, StoreTransaction } from '../../storage/store.ts';
@@ -31,7 +32,7 @@ import {
   type OpenedReplica,
 } from './open-stored.ts';
 import { PlatformDriver } from './platform-driver.ts';
-import type { HostEvent, InitialState, OpenedPlatform, Platform, MemberStorage } from './platform.ts';
+import type { HostEvent, OpenedPlatform, Platform, MemberStorage } from './platform.ts';
 import type { ReopenReason, Service } from './service.ts';
 import { longLogBatches, wantsCheckpointField } from '../../replica/history/history.ts';
 import type { HistoryEngine } from '../history/open.ts';
@@ -68,7 +69,7 @@ export class SpaceRuntime {
   readonly documents: SpaceDocuments;
   /** Access control, which programs see as `space.locks`. */
   readonly locks: AccessService;
-  readonly origin: Pick<InitialState, 'isFounder' | 'isOriginal'>;
+  readonly origin: Pick<RaftGroupConfig, 'isFounder' | 'foundsLate' | 'isOriginal'>;
   readonly #options: RuntimeOptions;
   readonly #services = new Set<Service>();
   readonly #stopped = new AbortController();
@@ -113,7 +114,8 @@ export class SpaceRuntime {
     const { credentials, stored, isFounder, isOriginal = false } = initial;
     this.platform = platform;
     this.spaceId = credentials.spaceId;
-    this.origin = { isFounder, isOriginal };
+    const isNew = stored.heads.length === 0;
+    this.origin = { isFounder, foundsLate: !isNew, isOriginal };
     this.#options = options;
     this.#jobs = new Jobs(platform);
     this.#config = config;

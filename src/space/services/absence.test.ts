@@ -10,7 +10,7 @@ import { addDocument } from '../../workspace/model/catalogue.ts';
 import { withdrawClaims } from '../files/withdraw-claims.ts';
 import { lateEditsOf } from '../access/late-edits.ts';
 import { LogReader } from '../reading/log-reader.ts';
-import { dayMs, inClub, keepOnly, visit } from './club.testing.ts';
+import { dayMs, inClub, keepOnly, makeAdmins, visit } from './club.testing.ts';
 
 const sheetId = 'ab'.repeat(16) as DocumentId;
 const sheetOf = ({ runtime }: Member) => runtime.documents.valuesOf(sheetId);
@@ -37,7 +37,7 @@ async function book(world: VirtualWorld, member: Member, place: number) {
 async function takeOver(world: VirtualWorld, member: Member): Promise<void> {
   await member.visit();
   await world.sleep(2000);
-  expect(member.takeover.recover()).toBeUndefined();
+  expect(await member.takeover.takeOver()).toBeUndefined();
   await world.sleep(5000);
 }
 
@@ -47,9 +47,9 @@ test(
   () =>
     inClub(async ({ ana, bo }, world) => {
       addSheet(ana);
+      await makeAdmins(world, ana, bo);
       await ana.runtime.close();
-      await bo.visit();
-      expect(bo.takeover.recover()).toBeUndefined();
+      await takeOver(world, bo);
       const his = await book(world, bo, 1);
       await ana.visit();
       ana.runtime.setOnline(false);
@@ -66,6 +66,31 @@ test(
       expect([his(), hers(), later()]).toEqual(['confirmed', 'taken', 'confirmed']);
     }),
 );
+
+test('[AGREE41] [AGREE32] an editor does not take over, but a restored device does, by an offer that the others can accept', () =>
+  inClub(async ({ ana, bo }, world) => {
+    addSheet(ana);
+    await book(world, ana, 1);
+    await visit(world, bo);
+    await bo.visit();
+    expect(await bo.takeover.takeOver()).toEqual({ reason: 'not-admin' });
+    await bo.runtime.close();
+    const restored = new Member(world, 'Cy', bo.runtime.locks.shareLink());
+    restored.restoredMs = 1;
+    await visit(world, restored);
+    await takeOver(world, restored);
+    expect(restored.runtime.locks.state.isFounder).toBe(true);
+    expect([(await book(world, restored, 1))(), (await book(world, restored, 2))()]).toEqual([
+      'taken',
+      'confirmed',
+    ]);
+    ana.acceptsOffers = false;
+    await restored.visit();
+    await ana.visit();
+    await world.sleep(10_000);
+    expect(ana.runtime.locks.state.offer?.deviceId).toBe(idOf(restored));
+    expect(ana.runtime.replica.group?.view().leader?.isSelf).toBe(true);
+  }));
 
 test('[VOTE12] a choice of who confirms bookings is pending until the devices have met, and a forced takeover replaces it', () =>
   inClub(async ({ ana, bo }, world) => {
@@ -147,6 +172,7 @@ test(
   () =>
     inClub(async ({ ana, bo, eli }, world) => {
       addSheet(ana);
+      await makeAdmins(world, ana, bo, eli);
       await ana.runtime.close();
       await takeOver(world, bo);
       await visit(world, ana);

@@ -30,6 +30,12 @@ export async function visit(world: VirtualWorld, member: Member, text = ''): Pro
   await world.sleep(5000);
   await member.runtime.close();
 }
+/** `admin` is open. The others learn it at their next visit. */
+export async function makeAdmins(world: VirtualWorld, admin: Member, ...members: Member[]): Promise<void> {
+  for (const { runtime } of members)
+    expect(await admin.runtime.locks.addAdmin(runtime.replica.deviceId)).toBe(true);
+  await world.sleep(5000);
+}
 export async function keepOnly(
   world: VirtualWorld,
   { runtime }: Member,

@@ -39,7 +39,7 @@ export class DecisionService implements Service {
     const later = this.record.laterEpoch();
     if (JSON.stringify(later) !== JSON.stringify(driver.replica.group?.supersededBy))
       driver.withRaftGroup(group => group.supersede(later));
-    this.#dueMs = nowMs + (this.record.write(nowMs, platform.clock.wallMs()) ?? Infinity);
+    this.#dueMs = nowMs + (this.record.write(nowMs) ?? Infinity);
   }
 }
 

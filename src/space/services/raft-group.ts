@@ -2,9 +2,16 @@
  * Runs this replica's member of the space's Raft group. Only the device's primary tab has its vote. One
  * client outlives changes of the primary tab and key rotations.
  */
+import { fromHex, toHex } from '../../base/bytes.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { Listeners } from '../../base/listeners.ts';
+import { isFounderOf } from '../../base/space-keys.ts';
 import { RaftGroupClient } from '../../replica/raft-group/client.ts';
-import { raftGroupTuningDefault, type RaftGroupTuning } from '../../replica/raft-group/config.ts';
+import {
+  raftGroupTuningDefault,
+  type AdminSource,
+  type RaftGroupTuning,
+} from '../../replica/raft-group/config.ts';
 import { RaftGroup } from '../../replica/raft-group/raft-group.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
 import type { HostEvent, MemberStorage } from '../runtime/platform.ts';
@@ -19,6 +26,14 @@ import type { MemberFence } from './member-fence.ts';
 declare global {
   /** Tests wait less long for voters (e2e/bookings/group-tuning.ts). */
   var peerloomGroupTuning: ((tuning: RaftGroupTuning) => RaftGroupTuning) | undefined;
+}
+
+/** Grants count once the code for access control is loaded. */
+function adminsOf({ credentials: { secret }, locks, platform }: SpaceRuntime): AdminSource {
+  return {
+    isFounder: key => secret !== undefined && isFounderOf(nobleCrypto, secret, fromHex(key)),
+    ownGrants: () => locks.loaded?.admins.all.get(toHex(platform.device.deviceKey)),
+  };
 }
 
 export class RaftGroupService implements Service {
@@ -78,7 +93,15 @@ export class RaftGroupService implements Service {
     const traits = { ...host.traits(), isVisible: host.isVisible(), isPersisted: isProtected };
     // Two tabs that found at the same time would found two Raft groups.
     const isFounder = origin.isFounder && !this.#isFounded && memberStorage.tabIndex === 0;
-    const config = { ...memberStorage, ...origin, isFounder, traits, random, tuning: this.tuning };
+    const config = {
+      ...memberStorage,
+      ...origin,
+      isFounder,
+      traits,
+      random,
+      tuning: this.tuning,
+      admins: adminsOf(this.#runtime),
+    };
     this.tabIndex = memberStorage.tabIndex;
     this.#fence?.close();
     this.#fence = fence;
@@ -94,9 +117,11 @@ export class RaftGroupService implements Service {
     queueMicrotask(() => {
       this.client.onEvent(effect.told);
       this.#subscribers.notify();
-      if (this.#isFounded || (this.#runtime.replica.group?.view().state ?? 'none') === 'none') return;
+      const [{ disk }, { group }] = [this.#runtime.platform, this.#runtime.replica];
+      if (disk.restoreMark?.isSet === true && group?.view().decides === true) disk.restoreMark.clear();
+      if (this.#isFounded || (group?.view().state ?? 'none') === 'none') return;
       this.#isFounded = true;
-      this.#runtime.platform.disk.markFounded();
+      disk.markFounded();
     });
   }
   onHostEvent(event: HostEvent): void {

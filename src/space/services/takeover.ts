@@ -1,11 +1,13 @@
 /**
- * Lets this device take over the Raft group, from its member's log or from the decision record. A person asks
+ * Lets this device take over the Raft group, from its member's log or from the decision record. An admin asks
  * for that, by a button or by removing the deciders from the space (AGREE32 and AGREE34 in
  * src/replica/raft-group/SPEC.md).
  */
 import type { RecoveryRefusal } from '../../replica/raft-group/view.ts';
+import type { RestoreMark } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { signOffer } from './admin-offer.ts';
 import type { BookingService } from './bookings.ts';
 import type { RaftGroupService } from './raft-group.ts';
 
@@ -15,13 +17,6 @@ import type { RaftGroupService } from './raft-group.ts';
  */
 const listenMs = 10_000;
 const checkEveryMs = 1000;
-
-/** Set while this device has the space from a backup, and has not been a member of its Raft group since. */
-export interface RestoreMark {
-  /** When it was restored. */
-  wallMs(): number | undefined;
-  clear(): void;
-}
 
 export class Takeover implements Service {
   readonly #runtime: SpaceRuntime;
@@ -37,13 +32,13 @@ export class Takeover implements Service {
     this.#bookings = bookings;
     this.#mark = mark;
     group.subscribe(() => {
-      if (this.#hasState && mark.wallMs() !== undefined) mark.clear();
+      if (this.#hasState && mark.isSet) mark.clear();
     });
     runtime.use(this);
   }
 
   get isRestored(): boolean {
-    return !this.#runtime.replica.isReader && !this.#hasState && this.#mark.wallMs() !== undefined;
+    return !this.#runtime.replica.isReader && !this.#hasState && this.#mark.isSet;
   }
   get #hasState(): boolean {
     return (this.#runtime.replica.group?.machine?.index ?? 0) > 0;
@@ -78,11 +73,23 @@ export class Takeover implements Service {
     const statuses = this.#runtime.replica.group?.view().statuses.values() ?? [];
     return this.isRestored || (!this.#hasState && ![...statuses].some(({ commitIndex }) => commitIndex > 0));
   }
+  /** Why `takeOver` would refuse. */
   recoverable(): RecoveryRefusal | undefined {
+    const refusal = this.#refusal;
+    return refusal?.reason === 'not-admin' && this.isRestored ? undefined : refusal;
+  }
+  get #refusal(): RecoveryRefusal | undefined {
     const { group } = this.#runtime.replica;
     if (group === undefined) return { reason: 'under-way' };
     return this.#startsFromRecord ? group.restorable() : group.recoverable();
   }
+  /** A restored device first makes itself an admin. */
+  async takeOver(): Promise<RecoveryRefusal | undefined> {
+    await this.#runtime.locks.load();
+    if (this.#refusal?.reason === 'not-admin' && this.isRestored) await signOffer(this.#runtime);
+    return this.recover();
+  }
+  /** For an admin. */
   recover(): RecoveryRefusal | undefined {
     let refusal = { reason: 'under-way' } as RecoveryRefusal | undefined;
     const { decisions, epochBefore } = this.#group.decisions.record.inheritance();

@@ -16,3 +16,4 @@ export type { Resource } from '../../replica/store/participant.ts';
 export type { ParticipantStatus, SagaStatus } from '../../replica/store/saga-state.ts';
 export type { Participant } from './participant.ts';
 export type { Saga, SagaOptions, SagaState, SagaStep, StepContext } from './saga.ts';
+export type { StoreConflict } from './conflicts.ts';

@@ -14,6 +14,8 @@ export interface StoreStatus {
   readonly voters: { readonly reachable: number; readonly total: number };
   /** Names the present epoch. It changes with a takeover and with a new key rotation. */
   readonly epoch: string | undefined;
+  /** How many committed writes takeovers have undone. `store.conflicts()` lists them. */
+  readonly conflicts: number;
 }
 
 /** The device that orders the store's writes. */
@@ -29,7 +31,11 @@ export interface Decider {
  * `names` remembers the names of deciders, for when they are away.
  * @internal
  */
-export function storeStatusOf(replica: Replica, names: Map<string, string>, hasEnded: boolean): StoreStatus {
+export function storeStatusOf(
+  replica: Replica,
+  names: Map<string, string>,
+  hasEnded: boolean,
+): Omit<StoreStatus, 'conflicts'> {
   const view = replica.group?.view();
   if (view === undefined || view.state === 'none')
     return { state: 'none', decider: undefined, voters: { reachable: 0, total: 0 }, epoch: undefined };

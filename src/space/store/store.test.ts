@@ -1,7 +1,7 @@
 /** `space.store` as a program in Node uses it. src/replica/store has the tests in virtual time. */
 import { expect, test, vi } from 'vitest';
 import { ReadOnly, SpaceClosed, StoreFailure, type Space, type StoreTransaction } from '../node.ts';
-import { soon, useSpaces } from '../spaces.testing.ts';
+import { makeAdmin, soon, useSpaces } from '../spaces.testing.ts';
 
 const { open } = useSpaces();
 const claim = (who: string) => (tx: StoreTransaction) => {
@@ -123,6 +123,7 @@ test(
       open('guest', { link: maker.link }),
     ]);
     await bo.store.transact(tx => tx.put('kept', true));
+    await Promise.all([makeAdmin(ana, bo), makeAdmin(maker, guest)]);
     const before = await bo.store.lock('printer', { ttlMs: 2000 });
     expect(await bo.store.takeOver()).toEqual({ ok: false, reason: 'not-needed' });
     await ana.close();
@@ -154,9 +155,10 @@ test(
     const bo = await open('bo', { link });
     await bo.store.transact(tx => tx.put('kept', true));
     // Bo becomes the decider, and Ana its learner.
+    await makeAdmin(ana, bo);
     await ana.close();
     await vi.waitFor(() => expect(bo.store.status.state).toBe('waiting'), soon);
-    await bo.store.takeOver();
+    expect(await bo.store.takeOver()).toEqual({ ok: true });
     ana = await open('ana', { link });
     await vi.waitFor(
       () => expect(ana.store.status).toMatchObject({ state: 'ready', epoch: bo.store.status.epoch }),

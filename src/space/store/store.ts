@@ -31,6 +31,7 @@ import { newSession } from '../../sync/session-token.ts';
 import { checkFunction, isolated } from '../edits.ts';
 import { checkOneOf, checkWhole, leaseMsOf } from './checks.ts';
 import { unwrap, type StoreConnection, type WaitOptions } from './connection.ts';
+import { conflictsIn, countConflicts, dismiss, type StoreConflict } from './conflicts.ts';
 import { withDeadline } from './deadline.ts';
 import { StoreLock } from './lock.ts';
 import { participantOf, type Participant } from './participant.ts';
@@ -84,10 +85,12 @@ export class Store {
   readonly [Symbol.toStringTag] = 'Store';
   readonly #connection: StoreConnection;
   readonly #deciderNames = new Map<string, string>();
+  readonly #countConflicts: () => number;
 
   /** @internal */
   constructor(connection: StoreConnection) {
     this.#connection = connection;
+    this.#countConflicts = countConflicts(connection);
     // Learns the decider's name while it is there.
     connection.session.onPoll(() => this.status);
   }
@@ -245,7 +248,10 @@ export class Store {
 
   get status(): StoreStatus {
     const { runtime, hasEnded } = this.#connection;
-    return storeStatusOf(runtime.replica, this.#deciderNames, hasEnded);
+    return {
+      ...storeStatusOf(runtime.replica, this.#deciderNames, hasEnded),
+      conflicts: this.#countConflicts(),
+    };
   }
   /** Calls `notify` soon, and each time that the status has changed. Returns a function that stops this. */
   onStatus(notify: (status: StoreStatus) => void, { signal }: WaitOptions = {}): () => void {
@@ -263,9 +269,17 @@ export class Store {
 
   /**
    * Continues on this device without a decider that is lost, or founds the Raft group if none is known.
-   * Commits that this device has not received are undone, so let a person decide it.
+   * Only an admin can. Commits that this device has not received become conflicts, so let a person decide it.
    */
   takeOver({ signal }: WaitOptions = {}): Promise<TakeOverResult> {
-    return this.#connection.valueOf(signal, done => takeOver(this.#connection, done));
+    return takeOver(this.#connection, signal);
+  }
+  /** The committed writes that takeovers have undone, with both values. They stay until they are dismissed. */
+  conflicts(options: ReadOptions = {}): Promise<StoreConflict[]> {
+    return this.#read(options, conflictsIn);
+  }
+  /** Deletes these conflicts for all members, and changes no key. */
+  dismissConflicts(conflicts: readonly StoreConflict[], { signal }: WaitOptions = {}): Promise<void> {
+    return dismiss(this.#connection, conflicts, signal);
   }
 }

@@ -16,7 +16,7 @@ import {
   olderKeysMax,
 } from '../../base/limits.ts';
 import type { Crypto } from '../../base/ports.ts';
-import { isWeakKey, isWeakEncryptionKey } from '../../base/weak-keys.ts';
+import { isWeakEncryptionKey } from '../../base/weak-keys.ts';
 import {
   decodeBatch,
   recordKinds,
@@ -26,13 +26,21 @@ import {
   type RecordBody,
 } from '../batch.ts';
 import type { Curves } from './curves.ts';
+import {
+  grantBytes,
+  grantMessage,
+  keyBytes,
+  readGrants,
+  readKey,
+  writeGrants,
+  type Grant,
+} from './grants.ts';
 import { generationMax } from '../generation.ts';
 
 /** An Ed25519 public key in hex: of a device, or of a link. */
 export type PublicKey = string;
 /** An access list's key, its hash, a root and a link's seed all have this length. */
 export const accessKeyBytes = 16;
-const keyBytes = 32;
 
 /** `founder`: the access list's signer. `owner`: another admin. */
 const roles = ['founder', 'owner', 'writer'] as const;
@@ -43,17 +51,6 @@ export interface Listed {
   /** The access list's key, encrypted to this device. */
   readonly encrypted: Uint8Array;
 }
-
-/**
- * A delegation of admin rights: `issuer`'s signature over `grantMessage` for the next issuer of a chain, or
- * for its holder.
- */
-export interface Grant {
-  readonly issuer: PublicKey;
-  readonly signature: Uint8Array;
-}
-const grantBytes = keyBytes + signatureBytes;
-export const grantsMax = 16;
 
 export interface AccessListFields {
   readonly type: 'lock';
@@ -131,15 +128,6 @@ function writeAccessList(writer: Writer, accessList: AccessListFields): void {
   writeGrants(writer, accessList.grants ?? []);
 }
 
-export function writeGrants(writer: Writer, grants: readonly Grant[]): void {
-  for (const { issuer, signature } of grants) writer.id(issuer).bytes(signature);
-}
-/** Up to the end of the bytes. */
-export function readGrants(reader: Reader): Grant[] {
-  const length = Math.min(grantsMax, Math.floor(reader.left / grantBytes));
-  return Array.from({ length }, () => ({ issuer: readKey(reader), signature: reader.bytes(signatureBytes) }));
-}
-
 export function writeIds(writer: Writer, ids: readonly BatchId[]): void {
   writer.varUint(ids.length);
   for (const id of ids) writer.id(id);
@@ -206,11 +194,6 @@ function readAccessList(signer: PublicKey, reader: Reader): AccessListFields {
   };
 }
 
-function readKey(reader: Reader): PublicKey {
-  const key = reader.id(keyBytes);
-  return isWeakKey(fromHex(key)) ? reader.fail('weak key') : key;
-}
-
 export function readIds(reader: Reader): BatchId[] {
   const ids = readSome(reader, concurrentAccessListsMax, () => reader.id(batchIdBytes) as BatchId);
   return ids.every((id, at) => id > (ids[at - 1] ?? '')) ? ids : reader.fail('ids not sorted');
@@ -221,9 +204,6 @@ export function entryMessage(spaceId: SpaceId, deviceKey: PublicKey): Uint8Array
   return concatBytes(utf8('peerloom/entry/v1'), fromHex(spaceId), fromHex(deviceKey));
 }
 
-export function grantMessage(spaceId: SpaceId, under: readonly BatchId[], holder: PublicKey): Uint8Array {
-  return concatBytes(utf8('peerloom/grant/v1'), ...[spaceId, holder, ...under].map(fromHex));
-}
 export function areGrantsSigned(
   curves: Curves,
   spaceId: SpaceId,

@@ -19,7 +19,7 @@ import type { SheetRequests } from './slot-state.ts';
 import { listItems } from './lists.ts';
 import { offlineSignUpItem } from './offline-sign-up.ts';
 import { signUpItems } from './sign-up.ts';
-import { awaySinceMs, quietSinceMs, takeOverFrom, takeOverNow, takeOverRestored } from './take-over.ts';
+import { takeOverNow, takeOverRestored, whoTakesOver } from './take-over.ts';
 import {
   askWhoConfirms,
   confirmersOf,
@@ -69,7 +69,7 @@ export const decidingLine = ({ tone, sentence, detail }: DecidingStrings): Templ
 /** What this person can do while bookings wait. An admin is offered the safe handover first. */
 export function waitingOffers(session: SpaceSession): TemplateResult | typeof nothing {
   const { group, deviceId } = session;
-  if (group.isRestored) return takeOverRestored(session);
+  if (group.isRestored) return takeOverRestored(session, isAdmin(session));
   if (!isAdmin(session) || session.status().pill.type === 'offline') return nothing;
   const takeover = takeOverNow(session);
   if (takeover === nothing) return nothing;
@@ -145,15 +145,8 @@ export function footOf(
   const { group } = session;
   const view = group.view();
   const booked = bookedCount(sheet, requests, session);
-  const sinceMs =
-    view === undefined || view.reachable >= view.majority
-      ? undefined
-      : quietSinceMs(
-          // A device that never connected to them goes by how long a request has been waiting.
-          awaySinceMs(view, deviceId => session.met().get(deviceId)?.metMs) ?? requests.waitingSinceMs(group),
-          group.quietDays(),
-        );
-  const takeOver = takeOverFrom(session, view, sinceMs);
+  const isWaiting = view !== undefined && view.reachable < view.majority && !group.isRestored;
+  const takeOver = isWaiting && !isAdmin(session) ? whoTakesOver(session) : nothing;
   return html`<div class="foot">
     ${hasOtherTabs(session) ? html`<p>${strings.confirmers.otherTab.onePerson}</p>` : nothing}
     <details class="how">

@@ -147,18 +147,6 @@ export class SheetRequests {
     return this.#overlapping.get(resource) ?? [];
   }
 
-  /** When the oldest unanswered request was made. */
-  waitingSinceMs(group: RaftGroupSession | undefined): number | undefined {
-    for (const request of this.#named.values())
-      if (
-        request.wallMs !== undefined &&
-        !request.isWithdrawn &&
-        group?.decisionOf(request.name) === undefined
-      )
-        return request.wallMs;
-    return undefined;
-  }
-
   stateOf(
     slot: SheetSlot,
     group: RaftGroupSession | undefined,

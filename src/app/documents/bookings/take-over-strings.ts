@@ -20,39 +20,19 @@ export const strings = {
       'bookings.restored.sure',
       'Do this only if you know that they’re lost. Bookings confirmed after the backup aren’t known here.',
     ),
+    becomesAdmin: t(
+      'bookings.restored.becomesAdmin',
+      'This device becomes the admin. Each other member is asked whether to go along.',
+    ),
   },
 
   takeOver: {
-    soon: (day: string): string =>
-      t(
-        'bookings.takeOver.soon',
-        'If nobody sees that device until {day}, this device can confirm bookings instead.',
-        { day },
-      ),
-    first: t(
-      'bookings.takeOver.first',
-      'If the person who started this space never comes back, this device can confirm bookings instead.',
-    ),
-    later: t(
-      'bookings.takeOver.later',
-      'If the missing devices never come back, this device can confirm bookings instead.',
-    ),
     cost: t(
       'bookings.takeOver.cost',
       'If they do come back, bookings they confirmed in the meantime don’t count. You’ll see them as conflicts.',
     ),
     ask: t('bookings.takeOver.ask', 'They’re gone for good…'),
     title: t('bookings.takeOver.title', 'Confirm bookings without them?'),
-    sure: t(
-      'bookings.takeOver.sure',
-      'Do this only if you know that the device which started this space is lost.',
-    ),
-    unseen: (day: string): string =>
-      t(
-        'bookings.takeOver.unseen',
-        'Nobody here has seen them since {day}. Do this only if you know they’re lost. A phone that’s just switched off comes back.',
-        { day },
-      ),
     risk: t(
       'bookings.takeOver.risk',
       'If they come back, two people may have been promised the same place. Only what this device confirms counts then.',

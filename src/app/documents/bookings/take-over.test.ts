@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
 import type { RaftGroupSession } from '../../session/raft-group-session.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import { givenUpAfterMs, takeOverFrom } from './take-over.ts';
+import { takeOverNow, whoTakesOver } from './take-over.ts';
 import { throughMailbox } from './through-mailbox.ts';
 
 function textOf(template: unknown): string {
@@ -12,16 +12,14 @@ function textOf(template: unknown): string {
   return host.textContent;
 }
 
-test('a recent decision counts as the Raft leader’s presence, so no takeover is offered', () => {
-  const longAgoMs = Date.now() - 2 * givenUpAfterMs;
-  const offered = (decidedMs: number | undefined): boolean => {
-    const group = { recoverable: () => undefined, isRestored: false, decidedMs } as RaftGroupSession;
-    const view = { state: 'member' } as RaftGroupView;
-    return textOf(takeOverFrom({ group, mailbox: undefined }, view, longAgoMs)).includes(
-      'They’re gone for good',
-    );
-  };
-  expect([undefined, longAgoMs, Date.now() - givenUpAfterMs / 2].map(offered)).toEqual([true, true, false]);
+test('an editor is told who takes over, and gets no button', () => {
+  const sessionOf = (reason: 'not-admin' | 'not-needed') => ({
+    group: { recoverable: () => ({ reason }) } as RaftGroupSession,
+    mailbox: undefined,
+  });
+  expect(textOf(whoTakesOver(sessionOf('not-admin')))).toContain('Only an admin');
+  expect(textOf(takeOverNow(sessionOf('not-admin')))).not.toContain('Take over…');
+  expect(textOf(whoTakesOver(sessionOf('not-needed')))).toBe('');
 });
 
 test('a mailbox is no voter: with three, the sheet says that two must still meet', () => {

@@ -5,8 +5,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import type { DeviceId } from '../../../base/ids.ts';
-import { dayOf } from '../../../ui/format.ts';
 import { refusalText } from '../../../ui/booking-strings.ts';
 import type { SheetSlot } from '../../../services/bookings/booking-sheet.ts';
 import { strings } from './take-over-strings.ts';
@@ -14,29 +12,6 @@ import { ask } from '../../../ui/ask.ts';
 import { tell } from '../../../ui/tell.ts';
 import { nameStrings } from '../../../ui/name-strings.ts';
 import { fullTitle } from '../dates/local-dates.ts';
-
-const dayMs = 24 * 60 * 60 * 1000;
-/** Devices go offline every evening. Only after this long may one be presumed lost. */
-export const givenUpAfterMs = 21 * dayMs;
-
-/** Since when this device has not reached a majority of the voters; undefined if unknown. */
-export function awaySinceMs(
-  { voters, reachable, majority }: Pick<RaftGroupView, 'voters' | 'reachable' | 'majority'>,
-  metMs: (deviceId: DeviceId) => number | undefined,
-): number | undefined {
-  const missing = voters.filter(({ isReachable }) => !isReachable);
-  const met = missing.map(({ deviceId }) => deviceId && metMs(deviceId));
-  // The voters seen most recently are the likeliest to return.
-  return met.sort((a = 0, b = 0) => b - a)[majority - reachable - 1];
-}
-
-/**
- * Since when no device has reached them: `ownMs` as this device knows, `days` as the members have recorded.
- */
-export function quietSinceMs(ownMs: number | undefined, days: number | undefined): number | undefined {
-  const writtenMs = days === undefined ? undefined : Date.now() - days * dayMs;
-  return ownMs === undefined || writtenMs === undefined ? (ownMs ?? writtenMs) : Math.max(ownMs, writtenMs);
-}
 
 type Session = Pick<SpaceSession, 'group' | 'mailbox'>;
 
@@ -54,7 +29,7 @@ async function takeOver({ group, mailbox }: Session, offer: Offer, host: HTMLEle
   await mailbox?.catchUp();
   if (offer.needsMailbox && mailbox?.status.isOn === true && !mailbox.status.isFetched)
     tell(host, 'remark-made', unfetched);
-  else group.recover();
+  else await group.takeOver();
 }
 
 function offerOf(session: Session, offer: Offer): TemplateResult | typeof nothing {
@@ -77,33 +52,18 @@ export function takeOverNow(session: Session): TemplateResult | typeof nothing {
   return offerOf(session, { about: now, button: askNow, sure: sureNow, needsMailbox: true });
 }
 
-export function takeOverRestored(session: Session): TemplateResult | typeof nothing {
-  const { takeOver: about, sure } = strings.restored;
-  return offerOf(session, { about, button: strings.takeOver.ask, sure, needsMailbox: false });
+/** For a writer that is no admin. */
+export function whoTakesOver({ group }: Session): TemplateResult | typeof nothing {
+  const reason = group.recoverable()?.reason;
+  return reason === 'not-needed' || reason === 'under-way'
+    ? nothing
+    : html`<p class="take-over">${refusalText({ reason: 'not-admin' }, undefined)}</p>`;
 }
 
-/** For any writer, once the voters have been offline for weeks. */
-export function takeOverFrom(
-  session: Session,
-  view: RaftGroupView | undefined,
-  awayMs: number | undefined,
-): TemplateResult | typeof nothing {
-  const { group } = session;
-  if (view === undefined || awayMs === undefined || group.isRestored) return nothing;
-  // A decision that came through the mailbox or another member is as good as a connection to them.
-  const sinceMs = Math.max(awayMs, group.decidedMs ?? 0);
-  const nowMs = Date.now();
-  const labels = strings.takeOver;
-  const isFirst = view.state === 'none';
-  const offer = offerOf(session, {
-    about: isFirst ? labels.first : labels.later,
-    button: labels.ask,
-    sure: isFirst ? labels.sure : labels.unseen(dayOf(sinceMs, nowMs)),
-    needsMailbox: false,
-  });
-  return offer === nothing || nowMs >= sinceMs + givenUpAfterMs
-    ? offer
-    : html`<p class="take-over">${labels.soon(dayOf(sinceMs + givenUpAfterMs, nowMs))}</p>`;
+export function takeOverRestored(session: Session, isAdmin: boolean): TemplateResult | typeof nothing {
+  const { takeOver: about, sure, becomesAdmin } = strings.restored;
+  const asked = isAdmin ? sure : `${sure} ${becomesAdmin}`;
+  return offerOf(session, { about, button: strings.takeOver.ask, sure: asked, needsMailbox: false });
 }
 
 /** `whoOf`: who made the request with this id. */

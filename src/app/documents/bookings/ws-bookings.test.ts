@@ -17,6 +17,7 @@ import { showSpace } from '../../shell.ts';
 import { accessibilityFaults, faultsInTheme } from '../../testing/axe.ts';
 import { openSession, type TestSession } from '../../testing/session.ts';
 import { device } from '../../testing/plain-status.ts';
+import { unrestricted } from '../../testing/plain-access.ts';
 import { screenForEach } from '../../testing/screen.ts';
 import { WsMenu } from '../../../ui/ws-menu.ts';
 import { asPaper } from './content.ts';
@@ -253,11 +254,6 @@ test(
   },
 );
 
-const metBefore = (days: number): void => {
-  const metMs = Date.now() - days * 24 * 60 * 60 * 1000;
-  for (const n of [1, 2]) session.metBefore.set(device(n), { profile: { name: 'Ana', colour: 1 }, metMs });
-};
-
 test('Enter in the title moves the focus to the field for a new slot', async () => {
   open();
   await page.getByRole('textbox', { name: 'Name of the booking sheet' }).fill('Court');
@@ -282,35 +278,30 @@ test(
   },
 );
 
-test('a voter that was seen last week cannot be declared lost, and the sheet says from when it can', async () => {
-  metBefore(7);
-  session.group.refusal = undefined;
+test('an editor is told that only an admin takes over', async () => {
+  session.group.refusal = { reason: 'not-admin' };
   session.group.show(view(1));
   open();
   await page.getByText('Is a device lost?').click();
-  await expect.element(page.getByText(/If nobody sees that device until \d/)).toBeVisible();
-  await expect.element(page.getByRole('button', { name: 'They’re gone for good…' })).not.toBeInTheDocument();
+  await expect.element(page.getByText(/Only an admin can confirm bookings/)).toBeVisible();
+  await expect.element(page.getByText('Can’t wait?')).not.toBeInTheDocument();
 });
 
-test(
-  'a device takes over confirming bookings only after weeks of absence, and only if the user confirms',
-  { tags: 'rest' },
-  async () => {
-    metBefore(22);
-    session.group.refusal = undefined;
-    session.group.show(view(1));
-    open();
-    await page.getByText('Is a device lost?').click();
-    for (const [answer, times] of [
-      ['Wait for them', 0],
-      ['Confirm here from now on', 1],
-    ] as const) {
-      await page.getByRole('button', { name: 'They’re gone for good…' }).click();
-      await page.getByRole('button', { name: answer }).click();
-      expect(session.group.recovered).toBe(times);
-    }
-  },
-);
+test('an admin takes over confirming bookings only after confirming it', { tags: 'rest' }, async () => {
+  vi.spyOn(session, 'lockState').mockReturnValue({ ...unrestricted, founder: session.deviceId });
+  session.group.refusal = undefined;
+  session.group.show(view(1));
+  open();
+  await page.getByText('Can’t wait?').click();
+  for (const [answer, times] of [
+    ['Wait for them', 0],
+    ['Confirm here from now on', 1],
+  ] as const) {
+    await page.getByRole('button', { name: 'Take over…' }).click();
+    await page.getByRole('button', { name: answer }).click();
+    await expect.poll(() => session.group.recovered).toBe(times);
+  }
+});
 
 test(
   'among three hundred rows, a click or a booking decision redraws only its own row',

@@ -1,6 +1,6 @@
 /**
- * Devices of one space with a tab each, their groups on links and disks in virtual time. A test
- * cuts, kills, wipes and lets time pass.
+ * Devices of one space with a tab each, their groups on links and disks in virtual time. A test or
+ * a scenario cuts, kills, wipes and lets time pass.
  */
 import { toHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type ReplicaId, type SpaceId } from '../../base/ids.ts';
@@ -10,19 +10,20 @@ import { policyBoundsDefault } from '../../consensus/voters/policy.ts';
 import { MemoryStore } from '../../storage/memory-store.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import { nobleCrypto as crypto } from '../../base/crypto.ts';
-import type { Effect } from '../effects.ts';
-import { RaftGroupClient } from './client.ts';
+import type { Grant } from '../../sync/access/grants.ts';
+import type { Effect } from '../../replica/effects.ts';
+import { RaftGroupClient } from '../../replica/raft-group/client.ts';
 import {
   raftGroupTuningDefault,
   type RaftGroupAccess,
   type RaftGroupHost,
   type RaftGroupEvent,
   type ReachedPeer,
-} from './config.ts';
-import { nonceBytes } from './epoch-record.ts';
-import { RaftGroup } from './raft-group.ts';
-import type { Traits } from './messages.ts';
-import { renewMemberState } from './rows.ts';
+} from '../../replica/raft-group/config.ts';
+import { nonceBytes } from '../../replica/raft-group/epoch-record.ts';
+import { RaftGroup } from '../../replica/raft-group/raft-group.ts';
+import type { Traits } from '../../replica/raft-group/messages.ts';
+import { renewMemberState } from '../../replica/raft-group/rows.ts';
 
 export const spaceId = 'ab'.repeat(16) as SpaceId;
 export const stepMs = 50;
@@ -42,6 +43,10 @@ export const tuning = {
 
 export interface TabOptions {
   readonly isFounder?: boolean;
+  readonly foundsLate?: boolean;
+  /** It is no admin, unless by `grants`. By default every device is one. */
+  readonly isEditor?: boolean;
+  readonly grants?: readonly Grant[] | undefined;
   readonly traits?: Partial<Traits>;
   readonly device?: number;
   readonly tabIndex?: number;
@@ -105,6 +110,10 @@ export class Tab {
     this.store = copyOf === undefined && neighbour !== undefined ? neighbour.store : new MemoryStore();
   }
 
+  get isAdmin(): boolean {
+    return this.options.isEditor !== true;
+  }
+
   async open(): Promise<void> {
     const { copyOf } = this.options;
     if (copyOf !== undefined && this.#life === 0) {
@@ -122,7 +131,7 @@ export class Tab {
     this.isUp = true;
     this.hasSaidGoodbye = false;
     this.#effects = [];
-    const { isFounder = false, traits, tabIndex = 0, isOriginal = false } = this.options;
+    const { isFounder = false, traits, tabIndex = 0, isOriginal = false, foundsLate = false } = this.options;
     const { world } = this;
     const host: RaftGroupHost = {
       clock: { monotonicMs: () => world.nowMs, wallMs: () => world.nowMs + this.clockOffsetMs },
@@ -150,6 +159,11 @@ export class Tab {
       random: new SeededRandom(`${this.index}/${this.#life}`),
       tuning,
       isOriginal,
+      foundsLate,
+      admins: {
+        isFounder: key => world.tabs.some(tab => tab.isAdmin && toHex(tab.deviceKey) === key),
+        ownGrants: () => this.options.grants,
+      },
     });
     this.client = new RaftGroupClient(call => {
       const value = call(this.group);
@@ -253,6 +267,12 @@ export class Groups {
   #locks = 0;
   /** For a test that wants to see what is sent. */
   onSend: ((from: Tab, to: Tab, bytes: Uint8Array) => void) | undefined;
+  readonly #tickMs: number;
+
+  /** `tickMs`: how often the groups tick; a multiple of `stepMs`. */
+  constructor(tickMs = stepMs) {
+    this.#tickMs = tickMs;
+  }
 
   async add(options: TabOptions = {}): Promise<Tab> {
     const tab = new Tab(this, this.tabs.length, options);
@@ -262,8 +282,13 @@ export class Groups {
   }
   /** Nobody follows it yet. `atOnce`: how many access lists are in force. */
   lock(signer: Tab, stay: readonly Tab[], atOnce = 1): ModelLock {
+    const devices = stay.map(tab => ({
+      deviceKey: toHex(tab.deviceKey),
+      role: tab.isAdmin || tab.options.grants ? 'owner' : 'writer',
+    }));
     const locks = Array.from({ length: atOnce }, () => ({
       signer: toHex(signer.deviceKey),
+      devices,
       batch: { id: toHex(crypto.sha256(Uint8Array.of(++this.#locks))) },
     }));
     return {
@@ -339,6 +364,7 @@ export class Groups {
         this.#events.shift();
         next.run();
       }
+      if (this.nowMs % this.#tickMs >= stepMs) continue;
       for (const tab of this.tabs) if (tab.isUp) tab.run(group => group.tick());
     }
   }

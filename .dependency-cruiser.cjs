@@ -9,7 +9,7 @@ const TEST = String.raw`(\.(test|model|testing)|-suite)\.ts$|^src/app/testing/`;
 const CORES = 'clocks crdt net membership consensus sync storage';
 const ADAPTERS = 'net/(node-)?webrtc storage/indexeddb';
 /** Simulations of whole spaces, which run the runtime and the server that ship. */
-const SPACE_SIMS = 'sim/(main|access|mailbox|packs|year)';
+const SPACE_SIMS = 'sim/(main|access|mailbox|packs|raft-group|year)';
 
 /**
  * The architecture. A folder may import itself, `base`, and its row. A subfolder with a row of its own is held to

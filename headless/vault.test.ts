@@ -415,7 +415,12 @@ test.each([
   const place = { ...nodeNetwork([url]), self: '0'.repeat(32) };
   const { transport } = await openEnd(place, room, 1, newIdentity(room, { version }));
   const ticking = setInterval(() => transport.tick(), 50);
-  closedAfterwards({ close: () => (clearInterval(ticking), transport.close()) });
+  closedAfterwards({
+    close() {
+      clearInterval(ticking);
+      transport.close();
+    },
+  });
   transport.setOnline(true);
   const visit = Visit.during(nodeNetwork([url]), { key, isExpected: true }, await nobody(), never, one =>
     one.list(),

@@ -3,7 +3,6 @@ import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 
 const cache = join(import.meta.dirname, '..', '..', 'node_modules', '.cache', 'released');
 
@@ -18,10 +17,6 @@ export function releasedPath(commit: string, ...names: readonly string[]): strin
 
 export const releasedText = (commit: string, name: string): string =>
   readFileSync(releasedPath(commit, name), 'utf8');
-
-/** For `import()`. */
-export const releasedUrl = (commit: string, name: string): string =>
-  pathToFileURL(releasedPath(commit, name)).href;
 
 /** The fragment, with its `#`, of the link that `links.txt` lists under `name`. */
 export function releasedFragment(commit: string, name: string): string {

@@ -60,8 +60,7 @@ export async function dismiss(
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const listed = Array.from(conflicts, conflict => {
-    const [, revision, key] =
-      /^(\d+) (store\/conflict\/.*)$/s.exec(String(fieldOf(conflict as never, 'id'))) ?? [];
+    const [, revision, key] = /^(\d+) (store\/conflict\/.*)$/s.exec(conflict.id) ?? [];
     if (key === undefined) throw new TypeError('dismissConflicts() takes a list from conflicts()');
     return { key, revision: Number(revision) };
   });
@@ -79,11 +78,11 @@ export async function dismiss(
 export function countConflicts({ session }: StoreConnection): () => number {
   const keys = new Set<string>();
   followRange(session, range, changes => {
-    const hadNone = keys.size === 0;
+    const before = keys.size;
     for (const { key, value } of changes)
       if (value === undefined) keys.delete(key);
       else keys.add(key);
-    if (hadNone && keys.size > 0)
+    if (before === 0 && keys.size > 0)
       console.warn(
         'Peerloom: a takeover has undone commits of the store. store.conflicts() lists their writes.',
       );

@@ -95,13 +95,18 @@ test('remove someone, back up, lose every device: a fresh one has the bookings, 
   await bo.book('Friday');
   await expect(bo.wish('Friday')).toContainText('Requested');
   await button(fresh.page, 'They’re gone for good…').click();
+  await expect(fresh.page.getByRole('dialog')).toContainText('This device becomes the admin');
   await button(fresh.page, 'Confirm here from now on').click();
+  await button(bo.page, 'Make Anna the admin').click();
   await expect(bo.wish('Friday')).toHaveText('Confirmed');
   await expect(fresh.deciding).toContainText('You confirm bookings.');
   expect((await fresh.group())?.epoch).toBeGreaterThan(epoch);
-  await expect(reader.slot('Friday')).toContainText('Bo, confirmed');
+  // The offer has ended the reading link.
+  const later = new Booker(await device(browser, await linkOf(fresh.writer, 'read'), 'Rae'), 'Rae');
+  await later.go('Hall');
+  await expect(later.slot('Friday')).toContainText('Bo, confirmed');
   await button(bo.page, 'Cancel: Friday').click();
-  await expect(reader.slot('Friday')).toContainText('No requests');
+  await expect(later.slot('Friday')).toContainText('No requests');
 
   await lockWithout(fresh.writer, [bo.writer]);
   expect(await accessStateOf(fresh.writer)).toMatchObject({ isFounder: true });

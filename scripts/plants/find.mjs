@@ -14,7 +14,7 @@ export const plantedSeeds = 200;
  * space, so for longer. Key rotations come as often in a short seed as in a long one.
  */
 export const plantedMinutesOf = scenario =>
-  ({ locks: 0.5, takeovers: 1, mailbox: 3 })[scenario] ?? (hasOwnWorld(scenario) ? 5 : 2);
+  ({ locks: 0.5, takeovers: 0.7, mailbox: 3 })[scenario] ?? (hasOwnWorld(scenario) ? 5 : 2);
 /** Share of the bugs that must be found. */
 export const foundShare = 0.95;
 

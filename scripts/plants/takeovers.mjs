@@ -26,6 +26,13 @@ export const takeoverPlants = [
     'authorityOf(a) - authorityOf(b) || compareEpochs',
     'compareEpochs',
   ]),
+  {
+    ...plant('renewal-without-seal', 'a leader renews while the old majority can go on', 'epochs', [
+      '&& !this.#local.isSoleVoter) {',
+      '&& false) {',
+    ]),
+    fromSeed: 188,
+  },
   plant('store-forgotten', 'a member that follows an epoch drops its store', 'former-stores', [
     'return [...memberState.former, current];',
     'return memberState.former;',

@@ -45,6 +45,9 @@ export type Applied =
       readonly answer: SessionReply;
     };
 
+/** @internal While this key has a value, entries change nothing and get no answer: the group has ended. */
+export const sealKey = 'peerloom/sealed';
+
 const snapshotVersion = 1;
 const nothing: Applied = { type: 'nothing' };
 
@@ -136,6 +139,10 @@ export class Machine {
   get changedWishes(): readonly string[] {
     return this.#bookings.changed;
   }
+  /** @internal For the first state of an epoch. */
+  unseal(): void {
+    this.#revisions.transact([{ type: 'delete', key: sealKey }]);
+  }
   /** Compacts the store outside the log, so it is only for the first state of an epoch. */
   dropRevisions(): void {
     this.#revisions.compact(this.revision);
@@ -174,7 +181,7 @@ export class Machine {
   apply(index: number, data: Uint8Array, author?: MemberId): Applied {
     assert(index > this.#index, 'an entry is applied once, in its turn');
     this.#index = index;
-    if (data.length === 0) return nothing;
+    if (data.length === 0 || this.#revisions.get(sealKey) !== undefined) return nothing;
     const decoded = decodeEntry(data);
     if (!decoded.ok) return nothing;
     const entry = decoded.value;

@@ -9,10 +9,12 @@
  */
 import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
+import { Writer } from '../../base/codec.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { type Driver, emptyLog, foundingLog } from '../../consensus/raft/driver.ts';
 import type { Decision } from '../../consensus/machine/bookings.ts';
-import { Machine } from '../../consensus/machine/machine.ts';
+import { put } from '../../consensus/machine/commands.ts';
+import { Machine, sealKey } from '../../consensus/machine/machine.ts';
 import { recover } from '../../consensus/voters/epoch.ts';
 import { memberIdOf, type SignedEpochRecord, type UnsignedEpochRecord } from './epoch-record.ts';
 import { EpochSigning } from './epoch-signing.ts';
@@ -41,6 +43,7 @@ export class Epochs {
   readonly #renewal: Renewal;
   /** The id of our epoch, if it has held out against another. */
   #contested: string | undefined;
+  #sealed: { readonly driver: Driver; readonly term: number } | undefined;
 
   constructor(context: RaftGroupContext, local: LocalMember) {
     const { host, config } = context;
@@ -164,6 +167,7 @@ export class Epochs {
       record: epochRecord.record,
       epochId: this.#local.epochId,
       isBehind,
+      renewer: this.#local.renewer,
       isContested: this.#contested === this.#local.epochId,
     };
   }
@@ -197,10 +201,21 @@ export class Epochs {
     if (this.#isBusy || !(old === undefined ? missing !== undefined : this.#renewal.isDue(nowMs, old)))
       return;
     const { driver } = this.#local;
+    if (old?.driver.isLeader === true && old.renewer === undefined && !this.#local.isSoleVoter) {
+      this.#seal(old.driver);
+      return;
+    }
     if (driver === undefined || !this.#local.hasStored(driver.status().lastIndex)) return;
     // A leader would confirm more while the epoch record is being signed.
     driver.freeze();
     this.#startFromOwnLog(this.#heirs, old, old === undefined ? missing : undefined);
+  }
+  /** The driver repeats the request until it is applied, so one for each term is enough. */
+  #seal(driver: Driver): void {
+    if (this.#sealed?.driver === driver && this.#sealed.term === driver.term) return;
+    const { request, effects } = driver.request(put(sealKey, new Writer().varUint(driver.id).finish()));
+    if (request !== undefined) this.#sealed = { driver, term: driver.term };
+    this.#local.carryOut(effects);
   }
   /** With `carried`, the new epoch has that store in place of the log's. */
   #startFromOwnLog(mandate: Mandate, old: OldGroup | undefined, carried?: FormerStore): void {
@@ -226,6 +241,7 @@ export class Epochs {
     assert(recovered !== undefined, 'there is a survivor');
     const begun = old === undefined ? recovered : inFirstTerms(recovered);
     const first = withState(begun.log, machine => {
+      machine.unseal();
       if (carried !== undefined) machine.takeStoreOf(machineOf(carried), isProgramKey);
       if (old !== undefined && this.#host.gate?.generation) machine.dropRevisions();
     });
@@ -246,7 +262,8 @@ export class Epochs {
 
   /** Joins a higher epoch. The bookings and the store so far are remembered, to detect conflicts. */
   #follow(epochRecord: SignedEpochRecord): void {
-    const machine = this.#local.machineAt(0);
+    // All that a sole voter has stored is committed, although it may have crashed before it stored that.
+    const machine = this.#local.machineAt(this.#local.isSoleVoter ? Infinity : 0);
     const earlier = this.#local.memberState?.before ?? [];
     const kept = epochRecord.accessHash === undefined ? earlier : notCancelled(earlier, machine);
     const before = new Map(kept.map(booked => [booked.wish, booked]));

@@ -49,8 +49,7 @@ export class FormerStores {
     const copy = machineOf(former);
     copy.dropRevisions();
     const current = { ...former, state: copy.snapshot() };
-    if (driver?.isLeader === true || String(driver?.configuration.incoming) === String(driver?.id))
-      this.#led.add(current);
+    if (driver?.isLeader === true || this.#local.isSoleVoter) this.#led.add(current);
     return [...memberState.former, current];
   }
 

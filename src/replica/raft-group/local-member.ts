@@ -5,12 +5,16 @@
  * member is replaced by one with a new id.
  */
 import { toHex } from '../../base/bytes.ts';
+import { decode } from '../../base/codec.ts';
+import { counterMax } from '../../base/limits.ts';
 import { Driver, emptyLog, inheritedLog, type DriverEffect } from '../../consensus/raft/driver.ts';
 import type { StoredLog } from '../../consensus/raft/log-storage.ts';
-import type { Machine } from '../../consensus/machine/machine.ts';
+import { sealKey, type Machine } from '../../consensus/machine/machine.ts';
+import type { MemberId } from '../../consensus/member.ts';
 import { replay } from '../../consensus/voters/epoch.ts';
 import { epochIdOf, memberIdOf, nonceBytes, type SignedEpochRecord } from './epoch-record.ts';
 import type { RaftGroupHost, RaftGroupEvent } from './config.ts';
+import { writtenDeviceOf } from './leadership.ts';
 import type { MemberStatus } from './messages.ts';
 import { Questions } from './questions.ts';
 import {
@@ -77,6 +81,16 @@ export class LocalMember {
   get isStopped(): boolean {
     return this.isPaused || this.supersededBy !== undefined;
   }
+  get isSoleVoter(): boolean {
+    const { incoming = [], outgoing = [] } = this.#driver?.configuration ?? {};
+    return incoming.length === 1 && outgoing.length === 0 && incoming[0] === this.#driver?.id;
+  }
+  /** The member that the group has agreed on to begin the next epoch. It decides nothing more (renewal.ts). */
+  get renewer(): MemberId | undefined {
+    const seal = this.#driver?.machine.get(sealKey)?.value;
+    const read = seal && decode(seal, reader => reader.varUint(counterMax));
+    return read && (read.ok ? read.value : 0);
+  }
   /** The member's election priority. */
   get priority(): number {
     return this.#context.attention.priority(this.#host.clock.monotonicMs(), this.#driver, this.#epochId);
@@ -118,7 +132,10 @@ export class LocalMember {
       this.#epochId,
     );
     if (this.isPaused) return { ...view, decides: false, isPaused: true };
-    return this.supersededBy === undefined ? view : supersededView(view, this.supersededBy);
+    if (this.supersededBy !== undefined) return supersededView(view, this.supersededBy.deciders);
+    const { driver, renewer } = this;
+    if (driver === undefined || renewer === undefined) return view;
+    return supersededView(view, [writtenDeviceOf(driver.machine, renewer) ?? []].flat());
   }
 
   setPaused(isPaused: boolean): void {

@@ -105,7 +105,8 @@ export class RaftGroup {
   }
   /** Starts a linearizable read. A `readable` event with `number` follows once `machine` is current. */
   read(number: number): boolean {
-    if (this.#local.driver === undefined || this.#local.isStopped) return false;
+    if (this.#local.driver === undefined || this.#local.isStopped || this.#local.renewer !== undefined)
+      return false;
     const { read, effects } = this.#local.driver.read();
     const isAsked = this.#local.questions.reading(read, number);
     this.#local.run(effects);

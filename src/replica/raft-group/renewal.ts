@@ -10,7 +10,9 @@
  *     it still has a quorum    its leader, which has all that was confirmed
  *     too few voters stay      the list's signer, or a connected member with a longer log
  *
- * Each waits a few seconds first. If another has begun already, its epoch record arrives meanwhile.
+ * A leader of several voters first **seals** the old group by an entry that names it. Otherwise a majority that is
+ * cut off just then would go on confirming. Each waits a few seconds first.
+ * If another has begun already, its epoch record arrives meanwhile.
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { deviceIdOf } from '../../base/ids.ts';
@@ -28,7 +30,7 @@ import { Machine } from '../../consensus/machine/machine.ts';
  * An epoch record is resent every 2 s, so the shortest wait outlasts that. Among linked members that could
  * all begin, the record of the one with the better claim arrives before the next one's turn.
  */
-const waitMs = { leader: 3000, signer: 5000, other: 8000 };
+const waitMs = { named: 0, leader: 3000, signer: 5000, other: 8000 };
 /** A removed device may have signed the highest epoch there is. Honest ones never get this far. */
 const epochsMax = 2 ** 32;
 
@@ -41,6 +43,8 @@ export interface OldGroup {
   readonly isBehind: boolean;
   /** An epoch with less authority has begun under the access lists in force. */
   readonly isContested: boolean;
+  /** The member that its seal names. */
+  readonly renewer: MemberId | undefined;
 }
 
 export class Renewal {
@@ -69,11 +73,16 @@ export class Renewal {
   epochBefore(old: OldGroup): number {
     const epoch = old.record.epoch % epochsMax;
     if (this.#hasSigner(old)) return epoch + 1;
-    return (mayWrite(this.#host, old.record.signer) ? epoch : 0) + Number(!old.driver.isLeader);
+    return (
+      (mayWrite(this.#host, old.record.signer) ? epoch : 0) +
+      Number(!old.driver.isLeader && old.renewer !== old.driver.id)
+    );
   }
 
   #claimOf(old: OldGroup): keyof typeof waitMs | undefined {
-    const { driver, record, epochId } = old;
+    const { driver, record, epochId, renewer } = old;
+    if (renewer === driver.id) return 'named';
+    if (renewer !== undefined && this.#stays(renewer, old)) return undefined;
     const hasSigner = this.#hasSigner(old);
     const isTrusted = mayWrite(this.#host, record.signer);
     if (driver.isLeader) {

@@ -86,7 +86,7 @@ export interface LaterEpoch {
 }
 
 /** The view of a member that waits for a later epoch (AGREE33). */
-export function supersededView(view: RaftGroupView, { deciders }: LaterEpoch): RaftGroupView {
+export function supersededView(view: RaftGroupView, deciders: readonly DeviceId[]): RaftGroupView {
   const away = {
     member: 0,
     replicaId: undefined,

@@ -22,7 +22,7 @@ export const strings = {
     ),
     becomesAdmin: t(
       'bookings.restored.becomesAdmin',
-      'This device becomes the admin. Each other member is asked whether to go along.',
+      'This device becomes the admin. Each other member is asked whether to go along, and earlier links may stop working.',
     ),
   },
 

@@ -19,9 +19,6 @@ test('the changes give the new text, and never split a character', () => {
 });
 
 test('only what differs is replaced, in any script and among thousands of edits', { tags: 'rest' }, () => {
-  // The search has a deadline, which a busy machine must not reach here.
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
   const inserted = (before: string, after: string) => diffText(before, after).map(({ insert }) => insert);
   expect(inserted('one cat and one dog', 'two cat and six dog')).toEqual(['two', 'six']);
   expect(inserted('今天买三个桨', '明天买四个桨')).toEqual(['明', '四']);
@@ -31,7 +28,21 @@ test('only what differs is replaced, in any script and among thousands of edits'
   expect(inserted(lines('a'), lines('b')).join('')).toBe('b'.repeat(5000));
 });
 
-test('a search that would take hours is given up, and the text is still right', { tags: 'rest' }, () => {
+test('a slow device finds the same edits, also thousands among lines that repeat', () => {
+  let nowMs = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1000));
+  onTestFinished(() => clock.mockRestore());
+  for (const lineAt of [(n: number) => `line ${n}\n`, (n: number) => `line ${(n * n) % 13}\n`]) {
+    const before = Array.from({ length: 6000 }, (_, n) => lineAt(n));
+    // Swapped lines are on both sides, so only a search can tell them from the others.
+    const after = before.map((line, n) => (n % 10 < 2 ? (before[n ^ 1] as string) : line));
+    const changes = diffText(before.join(''), after.join(''));
+    expect(patched(before.join(''), after.join(''))).toBe(after.join(''));
+    expect(Math.max(...changes.map(({ from, to }) => to - from))).toBeLessThan(30);
+  }
+});
+
+test('a search that would take hours is divided, and the text is still right', { tags: 'rest' }, () => {
   const lines = Array.from({ length: 100_000 }, (_, n) => `${n}\n`);
   const after = lines.toReversed().join('');
   expect(patched(lines.join(''), after) === after).toBe(true);

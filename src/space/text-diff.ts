@@ -5,10 +5,9 @@
  * The shortest script of characters would reuse stray letters of unrelated words, and merge into
  * nonsense. So lines are compared first, then the words of changed lines (Myers 1986).
  */
-// The package's index would bring all its other diffs along.
-import { diffArrays } from 'diff/lib/diff/array.js';
 import type { TextChange } from '../crdt/text/messages.ts';
 import { changesBetween } from '../replica/documents/changes-between.ts';
+import { commonSubsequence } from './common-subsequence.ts';
 
 const levels = [
   // A line includes the blank ones after it, which would match any other.
@@ -18,8 +17,6 @@ const levels = [
   // Too long for a word.
   { token: /./gsu, lengthMin: 32 },
 ];
-/** The search is quadratic in the number of differences. After this long, what is left is replaced whole. */
-const searchMsMax = 500;
 
 /**
  * Each change refers to the text after the ones before it.
@@ -27,26 +24,17 @@ const searchMsMax = 500;
  */
 export function diffText(before: string, after: string): TextChange[] {
   const changes: TextChange[] = [];
-  const deadlineMs = performance.now() + searchMsMax;
   /** `at`: where `next` begins in `after`. */
   const compare = (old: string, next: string, at: number, depth: number): void => {
     if (old === next) return;
     const level = levels[depth];
-    if (
-      level === undefined ||
-      Math.min(old.length, next.length) < level.lengthMin ||
-      performance.now() > deadlineMs
-    ) {
+    if (level === undefined || Math.min(old.length, next.length) < level.lengthMin) {
       for (const { from, to, insert } of changesBetween(old, next))
         changes.push({ from: at + from, to: at + to, insert });
       return;
     }
     let [oldEnd, nextEnd] = [0, 0];
-    for (const [a, b] of commonTokens(
-      old.match(level.token) ?? [],
-      next.match(level.token) ?? [],
-      deadlineMs,
-    )) {
+    for (const [a, b] of commonTokens(old.match(level.token) ?? [], next.match(level.token) ?? [])) {
       compare(old.slice(oldEnd, a.at), next.slice(nextEnd, b.at), at + nextEnd, depth + 1);
       [oldEnd, nextEnd] = [a.at + a.text.length, b.at + b.text.length];
     }
@@ -61,16 +49,13 @@ interface Token {
   readonly at: number;
 }
 
-/** A longest common subsequence, as pairs; none if the time runs out. */
-function* commonTokens(old: string[], next: string[], deadlineMs: number): Iterable<[Token, Token]> {
+function commonTokens(old: string[], next: string[]): [Token, Token][] {
   const [left, right] = [sharedWith(old, next), sharedWith(next, old)];
   const textOf = ({ text }: Token): string => text;
-  const timeout = Math.max(1, deadlineMs - performance.now());
-  let [i, j] = [0, 0];
-  for (const { added, removed, count } of diffArrays(left.map(textOf), right.map(textOf), { timeout }) ?? [])
-    if (removed) i += count;
-    else if (added) j += count;
-    else for (let n = 0; n < count; n++) yield [left[i++] as Token, right[j++] as Token];
+  return commonSubsequence(left.map(textOf), right.map(textOf)).map(([i, j]) => [
+    left[i] as Token,
+    right[j] as Token,
+  ]);
 }
 
 /** Tokens that the other side lacks cannot match. Without them, thousands of edited lines cost no search. */

@@ -75,6 +75,7 @@ function chunksOfSpace(input) {
 async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
   const { build } = await import('vite');
   const input = Object.fromEntries(Object.entries(entries).map(([name, file]) => [name, join(ROOT, file)]));
+  const hasGroups = 'space/index' in input;
   await build({
     root: ROOT,
     configFile: false,
@@ -94,7 +95,8 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
       license: { fileName: `${shared}-licenses.md` },
       rolldownOptions: {
         input,
-        preserveEntrySignatures: 'allow-extension',
+        // The groups need `allow-extension`, under which an entry also exports what its lazy chunks import.
+        preserveEntrySignatures: hasGroups ? 'allow-extension' : 'exports-only',
         // ws and pg ask for the last three and do without.
         external: [...NOT_BUNDLED, ...peers, 'bufferutil', 'utf-8-validate', 'pg-native'],
         output: {
@@ -102,10 +104,12 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
           chunkFileNames: `${shared}-[name].js`,
           // The declarations have the documentation.
           comments: { jsdoc: false },
-          codeSplitting: {
-            includeDependenciesRecursively: false,
-            groups: [{ name: chunksOfSpace(input), debugName: 'space' }],
-          },
+          ...(hasGroups && {
+            codeSplitting: {
+              includeDependenciesRecursively: false,
+              groups: [{ name: chunksOfSpace(input), debugName: 'space' }],
+            },
+          }),
         },
       },
     },

@@ -150,6 +150,22 @@ describe('its API', { tags: 'rest' }, () => {
     for (const { file, text } of reports) expect(text).toBe(readFileSync(join(ROOT, 'api', file), 'utf8'));
   });
 
+  test.each([
+    'crdt',
+    'consensus',
+    'replication',
+    'gossip',
+    'consistency',
+    'workspace',
+    'testing',
+    'space',
+    'cluster',
+  ])('peerloom/%s exports nothing that it does not declare', async entry => {
+    const code = `console.log(JSON.stringify(Object.keys(await import('peerloom/${entry}'))))`;
+    const { stdout } = await runFile(process.execPath, ['--input-type=module', '-e', code], { cwd: home });
+    expect(namesOf(`peerloom/${entry}`)).toEqual(expect.arrayContaining(JSON.parse(stdout) as string[]));
+  });
+
   test('has a summary for each export', () => {
     expect(reports.flatMap(({ undocumented }) => undocumented)).toEqual([]);
   });

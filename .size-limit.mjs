@@ -35,13 +35,13 @@ async function ofExport(library, name, kB) {
 }
 
 export default [
-  ofApp('first editable page', firstPage, 361),
+  ofApp('first editable page', firstPage, 363),
   ofApp('offline copy', offlineCopy, 1830),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 270),
   ...catalogues.map(file => ofApp(file, [file], 46)),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),
-  await ofExport('space', 'openSpace', 198),
+  await ofExport('space', 'openSpace', 204),
   await ofExport('crdt', 'GCounter', 5),
   await ofExport('consensus', 'FencedResource', 5),
   await ofExport('replication', 'quorumPresets', 5),

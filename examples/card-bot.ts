@@ -11,7 +11,6 @@ const space = await openSpace({
   link,
   signaling: serversOf(link),
   mailbox: 'if-on',
-  autoReopen: true,
 });
 space.presence.set({ name: 'Card bot' });
 await space.whenSynced({ mailbox: true });

@@ -1,8 +1,8 @@
 // A saga without an orchestrator: two spaces answer each other through their outboxes.
 import { openSpace, type Space, type StoreTransaction } from 'peerloom/space';
 
-const club = await openSpace({ folder: 'club', autoReopen: true, store: true });
-const cabin = await openSpace({ folder: 'cabin', autoReopen: true, store: true });
+const club = await openSpace({ folder: 'club', name: 'club', store: true });
+const cabin = await openSpace({ folder: 'cabin', name: 'cabin', store: true });
 
 /** Each message has its effect once, in one transaction with whatever it publishes in turn. */
 function connect(from: Space, topic: string, to: Space, react: (tx: StoreTransaction, day: string) => void) {

@@ -12,7 +12,6 @@ const space = await openSpace({
   link,
   signaling: serversOf(link),
   mailbox: 'if-on',
-  autoReopen: true,
 });
 await space.whenSynced({ mailbox: true, signal: AbortSignal.timeout(60_000) }).catch((cause: unknown) => {
   throw new Error('Nothing was exported: no member and no mailbox sent the space within a minute.', {

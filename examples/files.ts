@@ -4,8 +4,8 @@ import { openSpace } from 'peerloom/space';
 
 // Two devices in one process. The argument is a signaling server: ws://localhost:8080/signal
 const signaling = process.argv.slice(2);
-const ana = await openSpace({ folder: 'ana', autoReopen: true, signaling });
-const bo = await openSpace({ folder: 'bo', autoReopen: true, signaling, link: ana.link });
+const ana = await openSpace({ folder: 'ana', name: 'club', signaling });
+const bo = await openSpace({ folder: 'bo', signaling, link: ana.link });
 
 await writeFile('minutes.txt', 'The boat is ours in May.');
 const file = await ana.files.add(await openAsBlob('minutes.txt'), { name: 'minutes.txt' });

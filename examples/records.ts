@@ -6,7 +6,7 @@ interface Note {
   x: number;
 }
 
-const space = await openSpace({ folder: 'board' });
+const space = await openSpace({ folder: 'data', name: 'board' });
 const board = space.document<{ notes: Note[] }>('board');
 const notes = board.collection('notes', { texts: ['body'] });
 const id = notes.add({ body: 'Buy paint', x: 10 });

@@ -2,8 +2,8 @@
 import { openSpace, type Space } from 'peerloom/space';
 
 // No signaling server is named, so this device decides both spaces alone.
-const club = await openSpace({ folder: 'club', autoReopen: true, store: true });
-const cabin = await openSpace({ folder: 'cabin', autoReopen: true, store: true });
+const club = await openSpace({ folder: 'club', name: 'club', store: true });
+const cabin = await openSpace({ folder: 'cabin', name: 'cabin', store: true });
 
 /** One place for each day. A reservation that nobody confirms ends after a minute. */
 const calendar = ({ store }: Space) =>

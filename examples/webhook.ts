@@ -3,7 +3,7 @@ import { openSpace } from 'peerloom/space';
 
 const [url] = process.argv.slice(2);
 if (url === undefined) throw new Error('usage: node webhook.ts URL');
-const space = await openSpace({ folder: 'shop', autoReopen: true, store: true });
+const space = await openSpace({ folder: 'shop', name: 'shop', store: true });
 
 // The message commits with the order, or not at all.
 for (const item of ['milk', 'bread'])

@@ -38,6 +38,7 @@ const reopenings = {
   'copy-gone': 'alone-again',
   'snapshot-refuted': undefined,
   'history-erased': undefined,
+  'page-restored': undefined,
 } as const satisfies Record<ReopenReason, unknown>;
 
 export class Service {

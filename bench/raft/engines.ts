@@ -179,13 +179,14 @@ const engines: Readonly<Record<string, () => number>> = {
   Tendermint: () =>
     measure(
       signingGroup<ChainChange, SignedVote, TendermintEngine>(
-        (own, host) => new TendermintEngine(own, foundingChain(ids), host, nothing, () => false),
+        (own, host) =>
+          new TendermintEngine(own, foundingChain(ids, { version: 1 }), host, nothing, () => false),
       ),
     ),
   PBFT: () =>
     measure(
       signingGroup<PbftChange, PbftVote, PbftEngine>(
-        (own, host) => new PbftEngine(own, foundingPbftLog(ids), host, nothing, () => false),
+        (own, host) => new PbftEngine(own, foundingPbftLog(ids, { version: 1 }), host, nothing, () => false),
       ),
     ),
 };

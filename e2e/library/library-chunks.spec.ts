@@ -3,7 +3,10 @@ import type { BrowserContext, Page } from '@playwright/test';
 import { useLibrary } from './library.ts';
 import { expect, test } from '../support/test.ts';
 
-const { openSpace } = useLibrary();
+const library = useLibrary();
+/** `mustReopen` then shows that a page has stopped using the old key. */
+const openSpace: typeof library.openSpace = (context, options) =>
+  library.openSpace(context, { ...options, autoReopen: false });
 
 const linkOf = (page: Page) => page.evaluate(() => space!.link);
 const write = (page: Page, item: string) =>
@@ -86,7 +89,7 @@ test('tabs that never asked for `locks` follow a removal, and a reading link ope
 
   const [ana, boAgain] = [await reopen(first.ana, link), await reopen(bo, link)];
   await expect.poll(() => cy.evaluate(() => space!.locks.state.leftOut?.name)).toBe('Ana');
-  await write(cy, 'from a removed device');
+  await expect(write(cy, 'from a removed device')).rejects.toThrow(/was removed/);
   await boAgain.evaluate(() => space!.whenSynced());
   await write(boAgain, 'after');
   await write(boAgain, 'undone');

@@ -82,7 +82,7 @@ export function useLibrary(serverArgs: () => string[] = () => []) {
     /** A page whose `globalThis.space` was opened with these options. */
     openSpace: async (
       context: BrowserContext,
-      options: { link?: string; store?: boolean } = {},
+      options: { link?: string; store?: boolean; autoReopen?: boolean } = {},
     ): Promise<Page> => {
       const page = await openPage(context, blankUrl());
       await page.evaluate(

@@ -11,9 +11,8 @@ const signaling = [query.get('signaling') ?? 'ws://localhost:8080/signal'];
 const space = await openSpace({
   signaling,
   store: true,
-  autoReopen: true,
   instance: 'main',
-  link: location.hash || undefined,
+  ...(location.hash ? { link: location.hash } : { name: 'shopping' }),
 });
 // Whoever is given this address has the same list.
 location.hash = new URL(space.link).hash;

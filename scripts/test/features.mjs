@@ -76,6 +76,8 @@ export const FEATURES = [
   ['the CodeMirror binding', 'peerloom/codemirror', 'src/space/tab/collab.test.ts'],
   ['the library in a page, with React hooks', 'peerloom/space peerloom/react', 'e2e/library/react.spec.ts › two browsers share, undo and claim in a production'],
   ['the Lit controller', 'peerloom/lit peerloom/testing', 'src/space/values.test.ts a Lit controller'],
+  ['a program’s maps, and its mistakes', 'peerloom/space', 'src/space/values/space-map.test.ts'],
+  ['spaces by name', 'peerloom/space', 'src/space/directory.test.ts'],
   ['collections, and undo by gesture', 'peerloom/space', 'src/space/collection.test.ts'],
   ['opening a space in React, and deleting a copy', 'peerloom/react', 'src/space/tab/everyday.test.ts'],
   ['Svelte’s stores', 'peerloom/svelte', 'src/space/everyday.test.ts Svelte'],

@@ -241,8 +241,10 @@ export const iceTextLengthMax = 256;
 /** Bytes of one STUN packet: this passes every IPv4 path in one piece (RFC 8489, section 6.1). */
 export const stunBytesMax = 548;
 
-/** Bytes of one key of a map, in UTF-8. A key is a name or an id, not a text. */
-export const mapKeyBytesMax = 1024;
+/** Bytes of a key that a program gives a space's map, in UTF-8. A key is a name or an id, not a text. */
+export const programKeyBytesMax = 1024;
+/** Bytes of a stored key, which may begin with a generation (src/space/values/SPEC.md). */
+export const mapKeyBytesMax = programKeyBytesMax + 32;
 /**
  * The depth of maps within maps. A reader recurses once per level, and nobody nests this deep by
  * hand.

@@ -1,6 +1,6 @@
-/** Collections, undo by gesture and hidden writes, on real spaces. */
+/** Collections and undo by gesture, on real spaces. */
 import fc from 'fast-check';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { eraseAndSync, options, secret } from './erasure/spaces.testing.ts';
 import type { SpaceDocument } from './space-document.ts';
 import { TestNetwork } from './testing.ts';
@@ -15,10 +15,8 @@ interface Note {
 type Board = SpaceDocument<{ notes: Note[] }>;
 
 let network: TestNetwork;
-const warn = vi.spyOn(console, 'warn');
 beforeEach(() => {
   network = new TestNetwork();
-  warn.mockReset().mockImplementation(() => undefined);
 });
 afterEach(() => network.close());
 
@@ -49,10 +47,9 @@ test('a deletion wins over a concurrent edit and move, and its undo brings the r
   await sync();
   for (const board of [ana, bo])
     expect(board.toJSON().notes?.[1]).toEqual({ id, x: 40, y: 1, body: 'Buy red paint today' });
-  expect(warn).not.toHaveBeenCalled();
 });
 
-test('a collection keeps its stored form, which is all that an earlier version sees', async () => {
+test('a collection keeps its stored form', async () => {
   const board = await alone<unknown>();
   const id = board.collection('notes', { texts: ['body'] }).add({ x: 1, body: 'a' });
   board.collection('notes').delete(id);
@@ -270,46 +267,5 @@ describe('undo by gesture', () => {
     board.withoutUndo(() => board.map('view').set('zoom', 3));
     expect(board.redo()).toBe(true);
     expect(board.toJSON()).toMatchObject({ notes: [{ x: 0 }, { x: 1 }], view: { zoom: 3 } });
-  });
-});
-
-describe('hidden writes', () => {
-  const writes: Record<string, (board: SpaceDocument) => unknown> = {
-    map: board => board.map('it').set('done', true),
-    'deep map': board => board.map('it').map('inner').list('tags').push('a'),
-    list: board => board.list('it').push(1),
-    set: board => board.set('it').add(1),
-    counter: board => board.counter('it').add(1),
-    tree: board => board.tree('it').create({ parent: 'root', index: 0 }, {}),
-    collection: board => board.collection('it').add({ x: 1 }),
-  };
-
-  test('every write of another kind under a key warns once, and names the key and the collection', async () => {
-    const space = await network.open('ana');
-    for (const [first, writeFirst] of Object.entries(writes))
-      for (const [second, writeSecond] of Object.entries(writes)) {
-        warn.mockClear();
-        const board = space.document(`${first}, then ${second}`);
-        for (const write of [writeFirst, writeSecond, writeSecond, writeFirst]) write(board);
-        const isSameKind = first.replace('deep ', '') === second.replace('deep ', '');
-        expect(warn.mock.calls, board.name).toEqual(
-          isSameKind
-            ? []
-            : [[expect.stringMatching(/\["it"\] now holds two kinds.*document\.collection\(\)/)]],
-        );
-      }
-  });
-
-  test('a field of a plain object warns, and a change of kind after a delete does not, nor does its undo', async () => {
-    const board = await alone<unknown>('items');
-    const items = board.map('items');
-    items.set('a', { title: 'Milk' });
-    items.delete('a');
-    items.map('a').set('done', true);
-    while (board.undo());
-    expect(warn).not.toHaveBeenCalled();
-    items.set('b', { title: 'Milk' });
-    items.map('b').set('done', true);
-    expect(warn.mock.calls).toEqual([[expect.stringContaining('["items","b"]')]]);
   });
 });

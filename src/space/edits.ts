@@ -8,6 +8,7 @@
 import type { DocumentId } from '../base/ids.ts';
 import type { Changed, SpaceDocuments } from './document-sessions.ts';
 import { ReadOnly } from './read-only.ts';
+import { Transactions } from './transactions.ts';
 
 /** The space is closed or closing, so an edit could not be stored. */
 export class SpaceClosed extends Error {
@@ -46,6 +47,8 @@ type Follower = (changed: Changed) => Iterable<Subscriber>;
 export class Edits {
   readonly documents: SpaceDocuments;
   readonly catalogueId: DocumentId;
+  readonly transactions = new Transactions();
+  readonly #isRemoved: () => boolean;
   readonly #subscribers = new Map<Subscriber, (documentId: DocumentId) => boolean>();
   readonly #followers = new Map<DocumentId, Follower[]>();
   readonly #due = new Set<Subscriber>();
@@ -55,7 +58,8 @@ export class Edits {
   #confinedTo: DocumentId | undefined;
   #isClosed = false;
 
-  constructor(documents: SpaceDocuments, catalogueId: DocumentId) {
+  constructor(documents: SpaceDocuments, catalogueId: DocumentId, isRemoved: () => boolean) {
+    this.#isRemoved = isRemoved;
     this.catalogueId = catalogueId;
     this.documents = documents;
     documents.subscribe((documentId, changed) => {
@@ -80,6 +84,8 @@ export class Edits {
   run<Result>(edit: () => Result): Result {
     if (this.isClosed) throw new SpaceClosed();
     if (this.documents.driver.replica.isReader) throw new ReadOnly();
+    if (this.#isRemoved())
+      throw new ReadOnly('this device was removed from the space, so its edits would reach nobody');
     this.checkConfinement();
     if (this.#round > roundsMax)
       throw new RangeError(
@@ -93,7 +99,7 @@ export class Edits {
     }
   }
 
-  /** Runs `edits`, and meanwhile refuses all but edits of this document's values: no other can be rolled back. */
+  /** Runs `edits`, and meanwhile refuses all but edits of this document's values: no other is sent with them. */
   confine<Result>(documentId: DocumentId, edits: () => Result): Result {
     const outer = this.#confinedTo;
     this.checkConfinement(documentId);

@@ -1,8 +1,8 @@
-/** Warnings about mistakes, values in consoles and tests, and the calls that every app needs. */
+/** Values in consoles and tests, and the calls that every app needs. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { Doc } from 'yjs';
 import { deleteSpace, type SpaceDocument } from './node.ts';
 import { soon, useSpaces } from './spaces.testing.ts';
@@ -11,48 +11,12 @@ import { TestNetwork, type TestNetworkOptions } from './testing.ts';
 import { PeerloomProvider } from './yjs.ts';
 
 const spaces = useSpaces();
-const warn = vi.spyOn(console, 'warn');
-beforeEach(() => void warn.mockReset().mockImplementation(() => undefined));
-const warnings = () => warn.mock.calls.map(([line]) => String(line).replace('Peerloom: ', ''));
 
 function newNetwork(options?: TestNetworkOptions): TestNetwork {
   const network = new TestNetwork(options);
   onTestFinished(() => network.close());
   return network;
 }
-
-test('unknown options and calls that can do nothing warn once, with the right spelling, and do not throw', async () => {
-  const space = await spaces.open('ana', {
-    signaling: [],
-    mailbox: true,
-    ...({ signalling: [] } as object),
-  });
-  for (let times = 0; times < 2; times++) {
-    space.presence.set({ color: 3, avatar: '' } as object);
-    space
-      .document('todo')
-      .collection('items', { text: ['title'] } as object)
-      .delete('0');
-    space.messages.send('topic', 1, { To: '' } as object);
-    new PeerloomProvider('room', new Doc(), { space, ...({ password: '' } as object) }).destroy();
-    await space.whenSynced({ timeout: 1 } as object);
-    space.document('todo').set(...(['title', 'Trip'] as unknown as [string]));
-    await space.store.transact(() => undefined, { retries: 1 } as object);
-  }
-  expect(warnings()).toEqual([
-    'openSpace() ignores "signalling". Did you mean "signaling"?',
-    expect.stringContaining('mailbox does nothing without a server'),
-    'presence.set() ignores "color". Did you mean "colour"?',
-    'presence.set() ignores "avatar". It takes name, colour.',
-    'document.collection() ignores "text". Did you mean "texts"?',
-    expect.stringContaining('delete() did nothing'),
-    'messages.send() ignores "To". Did you mean "to"?',
-    'PeerloomProvider ignores "password". It takes space, awareness, batchMs.',
-    'whenSynced() ignores "timeout". It takes mailbox, signal.',
-    expect.stringContaining('document.set(name) returns a value and writes nothing'),
-    expect.stringContaining('store.transact() ignores "retries"'),
-  ]);
-});
 
 /** Each writes `n`, and returns the value. */
 const values: Record<string, (document: SpaceDocument, n: number) => { toJSON(): unknown }> = {

@@ -33,3 +33,4 @@ export type { DeviceId, DocumentId, ReplicaId } from '../base/ids.ts';
 export type { PeerState } from '../replica/status.ts';
 export type { Profile } from '../replica/peers/profile.ts';
 export type { Messages } from './transient/messages.ts';
+export type { StoredSpaceLink } from './directory.ts';

@@ -2,12 +2,14 @@
  * The library `peerloom/space` in a browser; begin with docs/library.md. Code in this repository
  * imports the defining modules.
  */
-import { checkType } from '../base/arguments.ts';
-import { invitationOf } from './link.ts';
+import { checkKnown, checkType } from '../base/arguments.ts';
+import { failedDisk, openByName, type StoredSpaceLink } from './directory.ts';
+import { invitationOf, spaceIdOfLink } from './link.ts';
 import { checkOptions, type SpaceOptions } from './options.ts';
 import { Space } from './space.ts';
 import { openInstance } from './tab/instances.ts';
-import { openInPage } from './tab/open-in-page.ts';
+import { checkSecureContext, openInPage } from './tab/open-in-page.ts';
+import { listInPage, pageDirectory as directory } from './tab/page-directory.ts';
 
 export * from './exports.ts';
 /** The options of `openSpace`. */
@@ -22,7 +24,7 @@ interface BrowserOptions extends SpaceOptions {
 }
 
 /**
- * Opens the space of `options.link`, or creates one, and stores its copy in IndexedDB. It resolves
+ * Opens the space of `link` or `name`, or creates one, and stores its copy in IndexedDB. It resolves
  * without waiting for others' changes; `whenSynced` does that. Rejects with `OpenFailure`, or with the
  * signal's reason.
  *
@@ -32,32 +34,46 @@ interface BrowserOptions extends SpaceOptions {
  * import { openSpace } from 'peerloom/space';
  *
  * // To meet others, pass `signaling: ['wss://…/signal']`, and give them `space.link`.
- * const space = await openSpace();
+ * const space = await openSpace({ name: 'home' });
  * space.document('todo').list('items').push('milk');
  * await space.close();
  *
- * const again = await openSpace({ link: space.link });
+ * const again = await openSpace({ name: 'home' });
  * console.log(JSON.stringify(again.document('todo'))); // {"items":["milk"]}
  * await again.close();
  * ```
  */
 export async function openSpace(given: BrowserOptions = {}): Promise<Space> {
+  if (typeof given === 'string')
+    throw new TypeError('openSpace() takes an object, such as { link } or { name }');
   const options = { ...given };
-  const { link, signaling = [], instance, signal } = options;
+  const { signaling = [], instance, signal } = options;
   signal?.throwIfAborted();
   checkOptions(options, ['instance']);
-  const invitation = link === undefined ? undefined : invitationOf(link);
+  // A bad link must not close the instance that is open.
+  if (options.link !== undefined) invitationOf(options.link);
+  checkSecureContext();
+  const open = (link: string | undefined): Promise<Space> => {
+    const invitation = link === undefined ? undefined : invitationOf(link);
+    return Space.open(runtime => openInPage(invitation, signaling, runtime), { ...options, link }, directory);
+  };
   return openInstance(instance, () =>
-    Space.open(runtime => openInPage(invitation, signaling, runtime), options),
+    openByName({ directory, open, delete: link => deleteSpace({ link }) }, options),
   );
+}
+
+/** The spaces of which this browser has a copy for this site, the last opened first. */
+export function listSpaces(): Promise<StoredSpaceLink[]> {
+  return listInPage().catch(failedDisk);
 }
 
 /**
  * Deletes this browser's copy of a space, with edits that nobody else has. Other members keep theirs, and the
  * link opens the space again. Rejects with an `OpenFailure` whose reason is `busy` while any tab has it open.
  */
-export async function deleteSpace({ link }: { readonly link: string }): Promise<void> {
-  checkType('link', link, 'string');
-  const invitation = invitationOf(link);
-  await (await import('./tab/delete-in-page.ts')).deleteInPage(invitation);
+export async function deleteSpace(options: { readonly link: string }): Promise<void> {
+  checkKnown('deleteSpace()', options, ['link']);
+  checkType('link', options.link, 'string');
+  const spaceId = spaceIdOfLink(options.link);
+  await (await import('./tab/delete-in-page.ts')).deleteInPage(spaceId);
 }

@@ -1,14 +1,14 @@
 /** How a program sees the life of its space: opening, delivery, key changes, removal and closing. */
 import { cp, readdir } from 'node:fs/promises';
 import { expect, test, vi } from 'vitest';
-import { openSpace, type Space } from './node.ts';
+import { listSpaces, openSpace, type Space } from './node.ts';
 import { soon, useSpaces } from './spaces.testing.ts';
 
 const { open, folderOf } = useSpaces();
 
 async function pair() {
-  const ana = await open('ana', { autoReopen: true });
-  const bo = await open('bo', { link: ana.link, autoReopen: true });
+  const ana = await open('ana');
+  const bo = await open('bo', { link: ana.link });
   await bo.store.transact(tx => tx.put('count', 1));
   bo.page.set('Minutes');
   await bo.whenDelivered();
@@ -25,7 +25,7 @@ test(
     await Promise.all(spaces.map(space => space.close()));
     for (const { link } of spaces)
       expect((await open('ana', { ...options, link })).locks.state.isFounder).toBe(true);
-    expect((await readdir(folderOf('ana'))).toSorted()).toEqual(['device.json', 'spaces']);
+    expect((await readdir(folderOf('ana'))).toSorted()).toEqual(['device.json', 'links', 'spaces']);
   },
 );
 
@@ -51,12 +51,13 @@ test('mistakes in options are named', async () => {
 });
 
 test(
-  'with autoReopen, subscribers, watches, transactions and files continue under a new key',
+  'kept values, subscribers, watches, transactions and files continue under a new key',
   { tags: 'rest' },
   async () => {
     const { ana, bo } = await pair();
     const [changed, watched] = [vi.fn(), vi.fn()];
     const todo = bo.document('todo');
+    const [items, log] = [todo.map('items'), bo.document('log').list('lines')];
     todo.subscribe(() => changed(todo.toJSON()));
     bo.store.watch('count', entries => watched(entries.get('count')));
     await ana.locks.lock({ stay: [deviceOf(bo)], name: 'Ana' });
@@ -64,6 +65,13 @@ test(
     await ana.store.transact(tx => tx.put('count', Number(tx.get('count')) + 1));
     await vi.waitFor(() => expect(changed).toHaveBeenLastCalledWith({ items: { milk: true } }), soon);
     await vi.waitFor(() => expect(watched).toHaveBeenLastCalledWith(2), soon);
+    expect(items.get('milk')).toBe(true);
+    log.push('after');
+    await vi.waitFor(() => expect(ana.document('log').toJSON()).toEqual({ lines: ['after'] }), soon);
+    // Storing the link does not create one.
+    expect(bo.locks.state.hasEditLink).toBe(false);
+    const { link } = bo;
+    await expect.poll(() => listSpaces({ folder: folderOf('bo') }), soon).toEqual([{ link }]);
     await (await bo.files.add(new Blob(['agenda']))).kept(2);
     expect([ana.status.mustReopen, bo.status.mustReopen, bo.locks.state.lock?.name]).toEqual([
       false,
@@ -88,6 +96,7 @@ test(
     await bo.close();
     const again = await open('bo', { link: bo.link });
     expect(again.status.removed).toBe(true);
+    expect(() => again.document('todo').list('items').push('milk')).toThrow('was removed');
     await expect(again.store.transact(tx => tx.put('count', 2))).rejects.toMatchObject({ reason: 'removed' });
     expect(await again.store.get('count', { consistency: 'sequential' })).toBe(1);
     await expect(again.whenDelivered()).rejects.toMatchObject({ reason: 'removed' });

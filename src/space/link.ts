@@ -2,7 +2,9 @@
  * Links of spaces, as the app shares them: an address of the app, and after its `#` the secret,
  * which no server sees.
  */
-import { decodeLinkFragment, type SpaceLink } from '../base/space-keys.ts';
+import { nobleCrypto } from '../base/crypto.ts';
+import type { SpaceId } from '../base/ids.ts';
+import { decodeLinkFragment, spaceKeysOf, type SpaceLink } from '../base/space-keys.ts';
 import { queryOf, serverBeside, serversOfLink } from '../net/webrtc/server-addresses.ts';
 import { decodeKeepFragment } from '../services/vault/link.ts';
 import { OpenFailure } from './open-failure.ts';
@@ -13,6 +15,12 @@ export function invitationOf(link: string): SpaceLink {
   const read = decodeLinkFragment(fragment);
   if (read.ok) return read;
   throw new OpenFailure(read.reason === 'malformed' || decodeKeepFragment(fragment) ? 'link' : 'newer-link');
+}
+
+/** @internal */
+export function spaceIdOfLink(link: string): SpaceId {
+  const { secret, locked } = invitationOf(link);
+  return locked?.spaceId ?? spaceKeysOf(nobleCrypto, secret).spaceId;
 }
 
 /** The link opens the app at the address of the first signaling server, and names the others. */

@@ -53,7 +53,8 @@ async function visit(device: string, link?: string, isOffline = false): Promise<
   const space = await openSpace({
     folder: join(root, device),
     signaling,
-    mailbox: true,
+    mailbox: isOffline ? 'if-on' : true,
+    autoReopen: false,
     ...(link && { link }),
   });
   open = space;
@@ -206,6 +207,7 @@ test(
       link,
       signaling: [`ws://127.0.0.1:${String(port)}/signal`],
       mailbox: true,
+      autoReopen: false,
     });
     const stay = (await ana.locks.candidates())
       .map(({ deviceId }) => deviceId)
@@ -219,7 +221,9 @@ test(
     const cy = await visit('cy', link);
     expect(cy.page.toString()).toContain('written-after');
     const removed = await visit('eli', link);
-    append(removed, 'removed ');
+    expect(() => append(removed, 'removed ')).toThrow('was removed');
+    // As an editor does, which goes on taking keys.
+    removed.page.session.write([{ from: 0, to: 0, insert: 'removed ' }]);
     expect(await removed.mailbox.sync()).toMatchObject({ failure: 'locked', isCurrent: false });
     expect(removed.locks.state.leftOut?.name).toBe('Ana');
     expect(removed.page.toString()).not.toContain('written');

@@ -69,7 +69,7 @@ test('a space that is closed has kept everything, and goes on where it was', asy
   expect(second.page.toString()).toBe('Minutes');
 });
 
-test('an error in a transaction is thrown, and what was done before it is kept as any other edit', async () => {
+test('an error in a transaction is thrown, and nothing of that transaction is stored', async () => {
   const ana = await opened('ana');
   const todo = ana.document('todo');
   const wrong = new Error('of the program');
@@ -82,7 +82,7 @@ test('an error in a transaction is thrown, and what was done before it is kept a
   todo.map('items').set('bread', true);
   await ana.close();
   const again = await opened('ana', ana.link);
-  expect(again.document('todo').map('items').keys()).toEqual(['bread', 'milk']);
+  expect(again.document('todo').map('items').keys()).toEqual(['bread']);
 });
 
 test(

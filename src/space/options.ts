@@ -1,12 +1,17 @@
 /** The options of `openSpace`. They are checked before anything is opened, so that an error names its cause. */
-import { warnOfUnknown, warnOnce } from './warnings.ts';
+import { checkKnown, checkType } from '../base/arguments.ts';
 
 /** The options of `openSpace` that a browser and Node have in common. */
 export interface SpaceOptions {
   /**
-   * The space's link, as `space.link` or the app's Share gives it. Without one, a new space begins.
+   * The space's link, as `space.link` or the app's Share gives it. Without a link or a name, a new space begins.
    */
   readonly link?: string | undefined;
+  /**
+   * Any name, which only this folder or browser knows. Opens the space of that name. If there is none, the space of
+   * `link` gets the name, or else a new one.
+   */
+  readonly name?: string | undefined;
   /**
    * Addresses of signaling servers, such as `wss://loom.example.org/signal`. Without any, the space
    * reaches only the other tabs of its browser. `serversOf(link)` returns those that a link names.
@@ -22,8 +27,8 @@ export interface SpaceOptions {
    */
   readonly mailbox?: boolean | 'if-on' | undefined;
   /**
-   * Follows a key change or a restored disk in place, instead of setting `status.mustReopen`. Values such
-   * as maps are other objects afterwards, so ask their document for them each time.
+   * By default a space follows a key change or a restored disk in place. With `false` it stops syncing then, and
+   * sets `status.mustReopen`.
    */
   readonly autoReopen?: boolean | undefined;
   /** Aborts the opening; `close` ends the space. */
@@ -33,20 +38,22 @@ export interface SpaceOptions {
 const isUrl = (value: unknown, scheme: RegExp): boolean =>
   typeof value === 'string' && URL.canParse(value) && scheme.test(new URL(value).protocol);
 
-const commonOptions = ['link', 'signaling', 'appUrl', 'store', 'mailbox', 'autoReopen', 'signal'];
+const commonOptions = ['link', 'name', 'signaling', 'appUrl', 'store', 'mailbox', 'autoReopen', 'signal'];
 
 /**
  * `own`: the names of the options that only this platform has.
  * @internal
  */
-export function checkOptions(
-  options: Partial<Record<'link' | 'signaling' | 'appUrl' | 'mailbox', unknown>>,
-  own: readonly string[],
-): void {
-  const { link, signaling = [], appUrl, mailbox } = options;
-  warnOfUnknown('openSpace()', options, [...commonOptions, ...own]);
+export function checkOptions(options: Readonly<Record<string, unknown>>, own: readonly string[]): void {
+  const { link, name, signaling = [], appUrl, mailbox } = options;
+  checkKnown('openSpace()', options, [...commonOptions, ...own]);
   if (link !== undefined && typeof link !== 'string')
     throw new TypeError(`link must be a string or undefined; got ${link === null ? 'null' : typeof link}`);
+  if (name !== undefined && (typeof name !== 'string' || name === ''))
+    throw new TypeError(`name must be a string that is not empty; got ${JSON.stringify(name)}`);
+  for (const flag of ['store', 'autoReopen', 'moved']) checkType(flag, options[flag] ?? false, 'boolean');
+  if (mailbox !== 'if-on' && typeof (mailbox ?? false) !== 'boolean')
+    throw new TypeError(`mailbox must be true, false or 'if-on'; got ${JSON.stringify(mailbox)}`);
   if (!Array.isArray(signaling))
     throw new TypeError(
       `signaling must be an array, such as ['wss://loom.example.org/signal']; got ${typeof signaling}`,
@@ -57,8 +64,8 @@ export function checkOptions(
     throw new TypeError(
       `signaling[${String(at)}] must be an address such as wss://loom.example.org/signal; got ${JSON.stringify(signaling[at])}`,
     );
-  if (Boolean(mailbox) && signaling.length === 0)
-    warnOnce('the option mailbox does nothing without a server. Name one in the option signaling.');
+  if (mailbox === true && signaling.length === 0)
+    throw new TypeError('the option mailbox needs a server; name one in the option signaling');
   if (appUrl !== undefined && !isUrl(appUrl, /^https?:$/))
     throw new TypeError('appUrl must be an address that begins with https:// or http://');
 }

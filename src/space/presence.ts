@@ -2,14 +2,14 @@
  * Presence: who has the space open, and what they share about themselves. It is never stored, and is gone
  * when they leave.
  */
-import { checkType } from '../base/arguments.ts';
+import { checkArgumentCount, checkKnown, checkLength, checkType } from '../base/arguments.ts';
 import type { ReplicaId } from '../base/ids.ts';
+import { nameLengthMax } from '../base/limits.ts';
 import { Listeners } from '../base/listeners.ts';
 import { storable, immutable, type Storable, type Value } from '../crdt/value.ts';
 import { cleanName, type Profile } from '../replica/peers/profile.ts';
 import { isolated } from './edits.ts';
 import type { SpaceRuntime } from './runtime/space-runtime.ts';
-import { warnOfUnknown } from './warnings.ts';
 import type { Transient } from './transient/transient.ts';
 
 /** A member who has the space open. */
@@ -62,12 +62,13 @@ export class Presence {
   get own(): Profile {
     return this.#runtime.profile;
   }
-  /** `colour`: one of twelve, 1–12. Omitted fields stay as they are. The name is also signed into the log. */
+  /** `colour`: one of twelve, 1–12. Omitted fields stay as they are. The name, of up to 40 characters, is also
+   * signed into the log, and stored for the next opening. */
   set(profile: Partial<Profile>): void {
     checkType('profile', profile, 'object');
-    warnOfUnknown('presence.set()', profile, ['name', 'colour']);
+    checkKnown('presence.set()', profile, ['name', 'colour']);
     const { name, colour = this.own.colour } = profile;
-    checkType('name', name ?? '', 'string');
+    checkLength('name', name ?? '', nameLengthMax);
     if (!(Number.isInteger(colour) && colour >= 1 && colour <= colours))
       throw new RangeError(`there is no colour ${String(colour)}: they are 1 to ${String(colours)}`);
     this.#runtime.setProfile({ name: cleanName(name ?? this.own.name), colour });
@@ -84,6 +85,7 @@ export class Presence {
    * Peers get the latest one, at most 20 times a second. Throws a `RangeError` above 16,000 bytes.
    */
   setState<T = Value>(state: Storable<T> | undefined): void {
+    checkArgumentCount('presence.setState(state)', arguments, 1);
     this.#transient.setState(topic, state);
     this.#state = state === undefined ? undefined : immutable(storable(state));
     this.changed();

@@ -28,7 +28,7 @@ const opening: OpenedSpace = { space: undefined, error: undefined };
 
 /**
  * Opens a space in the browser while the component is mounted, and again if the content of `options` changes.
- * StrictMode and hot reloads open no second peer, and without a link they keep the space that was begun.
+ * StrictMode and hot reloads open no second peer, and without a link or a name they keep the space that was begun.
  */
 export function useSpace(options: Omit<OpenOptions, 'signal'> = {}): OpenedSpace {
   const instance = useId();
@@ -41,11 +41,16 @@ export function useSpace(options: Omit<OpenOptions, 'signal'> = {}): OpenedSpace
     const wanted = JSON.parse(key) as OpenOptions;
     // StrictMode's first effect has ended before this import has, so it opens nothing.
     const pending = import('./index.ts').then(({ openSpace }) =>
-      openSpace({ instance, ...wanted, link: wanted.link ?? begunLink.current, signal }),
+      openSpace({
+        instance,
+        ...wanted,
+        link: wanted.link ?? (wanted.name === undefined ? begunLink.current : undefined),
+        signal,
+      }),
     );
     pending.then(
       space => {
-        if (wanted.link === undefined) begunLink.current = space.link;
+        if (wanted.link === undefined && wanted.name === undefined) begunLink.current = space.link;
         if (!signal.aborted) setOpened({ key, space, error: undefined });
       },
       (error: unknown) => {

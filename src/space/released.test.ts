@@ -223,3 +223,42 @@ test(
     });
   },
 );
+
+test.each(['library', 'library-packed'])(
+  '92b35a42: %s shows and merges its maps as before, and its saga and message keep their ids',
+  { tags: 'rest' },
+  async name => {
+    const openCopy = async (folder: string, store: boolean) => {
+      await cp(releasedPath('92b35a42', folder), folderOf(folder), { recursive: true });
+      return open(folder, { link: releasedFragment('92b35a42', 'library'), store, moved: true });
+    };
+    const ana = await openCopy(name, true);
+    const bo = await openCopy('library-bo', false);
+    await Promise.all([ana.reach(await bo.token()), bo.reach(await ana.token())]);
+    for (const document of ['compacted', 'logged', 'unsent'].flatMap(one => [
+      ana.document(one),
+      bo.document(one),
+    ])) {
+      expect(document.toJSON().items).toMatchObject({ replaced: { title: 'New' }, revived: { x: 40 } });
+      const items = document.map('items');
+      expect([items.toJSON().objectThenMap, items.get('objectThenMap')]).toEqual([
+        { done: true },
+        { title: 'Hidden' },
+      ]);
+      expect([items.toJSON().atOnce, items.get('rivals')]).toEqual([{ by: 'Bo' }, { title: 'First', x: 2 }]);
+    }
+
+    const { store } = ana;
+    const { id } = await new Promise<{ id: string }>(resolve => store.relay('orders', resolve));
+    expect(id).toBe('outbox:d1c168b4f9372d26/orders/257');
+    const ids = [id.replace('257', '256'), `${id}9`, id];
+    expect(await store.transact(tx => ids.map(one => tx.once(one)))).toEqual([false, true, true]);
+    const keys = new Set<string>();
+    const steps = ['check', 'boat', 'pay', 'mail'].map(step => ({
+      name: step,
+      run: ({ key }: { key: string }) => void keys.add(`${step} ${key.slice(-2)}`),
+    }));
+    expect((await store.saga('trip', steps).result('ana-saturday'))?.status).toBe('completed');
+    expect([...keys]).toEqual(['pay /1', 'mail /2']);
+  },
+);

@@ -1,18 +1,23 @@
 /** A document of a space, known by its name, as programs use it. */
+import { checkArgumentCount, checkKnown } from '../base/arguments.ts';
 import type { DocumentId } from '../base/ids.ts';
-import type { Document } from '../crdt/document/document.ts';
+import type { Document, HeldTransaction } from '../crdt/document/document.ts';
 import type { DocumentCounter } from '../crdt/document/handles/counter.ts';
+import type { DocumentMap } from '../crdt/document/handles/map.ts';
 import type { DocumentChange } from '../crdt/document/messages.ts';
-import { TransactionTooLarge } from '../replica/documents/documents.ts';
+import type { Savepoint } from '../crdt/document/rollback.ts';
+import { documentEngine } from '../replica/documents/document-engine.ts';
+import { transactionBytesMax, TransactionTooLarge } from '../replica/documents/documents.ts';
 import type { Changed, ValuesSession } from './document-sessions.ts';
-import type { Edits, Subscriber } from './edits.ts';
+import { checkFunction, type Edits, type Subscriber } from './edits.ts';
 import { SpaceText } from './space-text.ts';
-import { checkFunction } from './edits.ts';
-import { warnOfUnknown, warnOnce } from './warnings.ts';
+import type { Participant } from './transactions.ts';
 import { Collection, type CollectionOptions } from './values/collection.ts';
 import { exposeContent } from './values/content.ts';
-import { warnIfHidden } from './values/hidden-writes.ts';
+import { PathBinding } from './values/path-binding.ts';
+import { shownChanges } from './values/shown-changes.ts';
 import { SnapshotCache } from './values/snapshot.ts';
+import { SpaceMap } from './values/space-map.ts';
 import type {
   CollectionName,
   ListAt,
@@ -43,17 +48,28 @@ export interface ChangeEvent {
 }
 
 /** As in `document.set('title', 'Trip')`, which only asks for a set. */
-function warnIfGivenValue(call: string, argumentCount: number): void {
-  if (argumentCount === 2)
-    warnOnce(
-      `document.${call}(name) returns a value and writes nothing, so its second argument is ignored. Edit what it returns, as in document.map('settings').set('title', 'Trip').`,
-    );
+function checkOnlyName(call: string, given: IArguments): void {
+  checkArgumentCount(
+    `document.${call}(name)`,
+    given,
+    1,
+    "It returns a value and writes nothing. Edit what it returns, as in document.map('settings').set('title', 'Trip')",
+  );
+}
+
+/** What follows an `await` could not be rolled back, so an async function does not even begin. */
+function callSynchronous<Result>(call: string, edits: () => Result): Result {
+  checkFunction(`the argument of ${call}()`, edits);
+  const isAsync = edits.constructor.name === 'AsyncFunction';
+  const result = isAsync ? undefined : edits();
+  if (isAsync || result instanceof Promise)
+    throw new TypeError(`${call}() takes a synchronous function; await before or after it`);
+  return result as Result;
 }
 
 /**
  * Named values of any kind. Nothing is created: a value exists once it is named, and two people who
- * name it at once share it. Ask for a value when you need it, and do not keep it: after a fork of
- * this device's log it is another object.
+ * name it at once share it. What its methods return stays valid while the space is open.
  */
 export class SpaceDocument<Shape = unknown> {
   /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
@@ -70,7 +86,25 @@ export class SpaceDocument<Shape = unknown> {
   readonly #queues = new Map<Subscriber, SpaceChange[]>();
   /** The replica's document, as it was last used. */
   #known: Document | undefined;
-  #isInTransaction = false;
+  readonly #root: DocumentMap = new SpaceMap(
+    new PathBinding(
+      exposeContent({
+        document: () => this.#document,
+        edit: (edits: () => void) => this.#edit(edits),
+        toJSON: () => this.toJSON(),
+      }),
+    ),
+  );
+  readonly #participant: Participant = {
+    savepoint: () => this.#savepoint(),
+    check: () => {
+      const batch = this.#held?.batch();
+      if (batch && documentEngine.write(batch).length > transactionBytesMax) throw new TransactionTooLarge();
+    },
+    end: () => this.#store(),
+  };
+  /** Its edits in the open transaction. */
+  #held: HeldTransaction | undefined;
   #isReverting = false;
   /** Snapshots that were taken inside transactions. */
   #uncommittedReads = 0;
@@ -96,46 +130,68 @@ export class SpaceDocument<Shape = unknown> {
   }
 
   /**
-   * Everything that `edits` changes is one unit: it is signed, stored and shown to others as a whole. An edit
-   * outside any transaction is one by itself. If `edits` throws, what it did until then is stored;
-   * `atomically` rolls it back.
+   * Everything that `edits` changes in this document's values is one unit: it is signed, stored and shown to others
+   * as a whole. An edit outside any transaction is one by itself. If `edits` throws or writes too much, nothing has
+   * changed, also in texts and other documents. It must be synchronous.
    */
   transact(edits: () => void): void {
-    this.#document.join(edits);
+    checkArgumentCount('document.transact(edits)', arguments, 1);
+    this.#transact(() => callSynchronous('transact', edits));
   }
   /**
-   * Like `transact`, but all or nothing: if `edits` throws or writes too much, nothing has changed.
-   * Returns what `edits` returns. It must be synchronous, and edit only the values of this document.
+   * Like `transact`, but returns what `edits` returns, and refuses edits of texts and other documents, which
+   * others may get apart from these.
    */
   atomically<Result>(edits: () => Result): Result {
-    checkFunction('the argument of atomically()', edits);
-    const document = this.#document;
-    let result: Result | undefined;
-    document.join(() => {
-      const rolledBack = this.#savepoint();
-      try {
-        document.atomically(() => {
-          // What follows an `await` could not be rolled back, so an async function does not even begin.
-          const isAsync = edits.constructor.name === 'AsyncFunction';
-          if (!isAsync) result = this.#edits.confine(this.#values.documentId, edits);
-          if (isAsync || result instanceof Promise)
-            throw new TypeError('atomically() takes a synchronous function; await before or after it');
-        });
-      } catch (error) {
-        rolledBack();
-        throw error;
-      }
-    });
-    return result as Result;
+    return this.#transact(() =>
+      this.#edits.confine(this.#values.documentId, () => callSynchronous('atomically', edits)),
+    );
   }
-  /** Returns a function to call if the edits from now on have been rolled back. */
-  #savepoint(): () => void {
+  #transact<Result>(edits: () => Result): Result {
+    const { transactions } = this.#edits;
+    const run = (): Result =>
+      transactions.run(() => {
+        transactions.join(this.#participant);
+        return edits();
+      });
+    if (this.#held === undefined) return this.#edits.run(run);
+    this.#edits.checkConfinement(this.#values.documentId);
+    return run();
+  }
+  /** One edit, which changes nothing if it throws, and so needs no savepoint of its own. */
+  #edit(edit: () => void): void {
+    if (this.#held === undefined) {
+      this.#transact(edit);
+      return;
+    }
+    this.#edits.checkConfinement(this.#values.documentId);
+    this.#edits.transactions.join(this.#participant);
+    edit();
+  }
+  #savepoint(): Savepoint {
+    this.#held ??= this.#document.hold();
+    const savepoint = this.#held.savepoint();
     const dropSteps = this.#undo.savepoint();
     const reads = this.#uncommittedReads;
-    return () => {
-      dropSteps();
-      if (this.#uncommittedReads > reads) this.#snapshot.invalidateAll();
+    return {
+      ...savepoint,
+      rollBack: () => {
+        savepoint.rollBack();
+        dropSteps();
+        if (this.#uncommittedReads > reads) this.#snapshot.invalidateAll();
+      },
     };
+  }
+  #store(): void {
+    this.#held?.release();
+    this.#held = undefined;
+    try {
+      this.#values.transact(() => undefined);
+    } catch (error) {
+      this.#spoilt();
+      throw error;
+    }
+    if (!this.#isReverting) this.#undo.edited();
   }
 
   /** Ordered records with ids, such as the items of a to-do list. In a snapshot they are an array. */
@@ -143,9 +199,9 @@ export class SpaceDocument<Shape = unknown> {
     name: Name,
     options: CollectionOptions<RecordAt<Shape, Name>> = {},
   ): Collection<RecordAt<Shape, Name>> {
-    warnOfUnknown('document.collection()', options, ['texts']);
+    checkKnown('document.collection()', options, ['texts']);
     const host = {
-      document: () => this.#document,
+      root: this.#root,
       snapshot: () => this.toJSON(),
       atomically: <Result>(edits: () => Result) => this.atomically(edits),
       undo: this.#undo,
@@ -154,32 +210,32 @@ export class SpaceDocument<Shape = unknown> {
   }
   /** A map of plain values, and of further maps, lists and the rest. */
   map<Name extends NameOf<Shape, 'map'>>(name: Name): MapAt<Shape, Name> {
-    warnIfGivenValue('map', arguments.length);
-    return this.#document.map(name) as MapAt<Shape, Name>;
+    checkOnlyName('map', arguments);
+    return this.#root.map(name) as MapAt<Shape, Name>;
   }
   /** A list of plain values that can be moved. */
   list<Name extends NameOf<Shape, 'list'>>(name: Name): ListAt<Shape, Name> {
-    warnIfGivenValue('list', arguments.length);
-    return this.#document.list(name) as ListAt<Shape, Name>;
+    checkOnlyName('list', arguments);
+    return this.#root.list(name) as ListAt<Shape, Name>;
   }
   /** A set of plain values that come and go. */
   set<Name extends NameOf<Shape, 'set'>>(name: Name): SetAt<Shape, Name> {
-    warnIfGivenValue('set', arguments.length);
-    return this.#document.orSet(name) as SetAt<Shape, Name>;
+    checkOnlyName('set', arguments);
+    return this.#root.orSet(name) as SetAt<Shape, Name>;
   }
   /** A whole number to which several people can add at once. */
   counter(name: NameOf<Shape, 'counter'>): DocumentCounter {
-    warnIfGivenValue('counter', arguments.length);
-    return this.#document.counter(name);
+    checkOnlyName('counter', arguments);
+    return this.#root.counter(name);
   }
   /** A tree whose nodes have plain values and can be moved. */
   tree<Name extends NameOf<Shape, 'tree'>>(name: Name): TreeAt<Shape, Name> {
-    warnIfGivenValue('tree', arguments.length);
-    return this.#document.tree(name) as TreeAt<Shape, Name>;
+    checkOnlyName('tree', arguments);
+    return this.#root.tree(name) as TreeAt<Shape, Name>;
   }
-  /** A text beside the values. It is not part of their transactions, snapshots or undo. */
+  /** A text beside the values. It is not part of their snapshots or undo. */
   text(name: string): SpaceText {
-    warnIfGivenValue('text', arguments.length);
+    checkOnlyName('text', arguments);
     let text = this.#texts.get(name);
     if (text === undefined) {
       text = new SpaceText(this.#edits, this.#textIdOf(name));
@@ -194,13 +250,13 @@ export class SpaceDocument<Shape = unknown> {
    * that have not changed keep their identity.
    */
   toJSON(): Snapshot<Shape> {
-    const { root } = this.#document;
+    const { containers } = this.#document;
     // A transaction reports its changes only when it ends.
-    if (this.#isInTransaction) {
+    if (this.#held !== undefined) {
       this.#uncommittedReads++;
       this.#snapshot.invalidateAll();
     }
-    return this.#snapshot.read(root) as Snapshot<Shape>;
+    return this.#snapshot.read({ container: containers, fields: undefined }) as Snapshot<Shape>;
   }
 
   /**
@@ -231,31 +287,21 @@ export class SpaceDocument<Shape = unknown> {
   }
   /** Runs `edits`, which must be synchronous, and leaves them out of `undo`. Returns what `edits` returns. */
   withoutUndo<Result>(edits: () => Result): Result {
-    checkFunction('the argument of withoutUndo()', edits);
-    let result: Result | undefined;
     // Subscribers run after the transaction, so their own edits are not left out.
-    this.transact(() => {
-      result = this.#undo.without(edits);
-    });
-    return result as Result;
+    return this.#transact(() => this.#undo.without(() => callSynchronous('withoutUndo', edits)));
   }
   #revert(direction: 'undo' | 'redo'): boolean {
-    if (this.#isInTransaction) throw new Error(`${direction}() cannot be called inside a transaction`);
+    if (this.#edits.transactions.isOpen)
+      throw new Error(`${direction}() cannot be called inside a transaction`);
     if (!this.#undo.has(direction)) return false;
-    const document = this.#document;
-    return this.#edits.run(() =>
-      this.#undo.revert(direction, edits =>
-        this.#commit(document, () => this.#reverting(() => edits(document))),
-      ),
-    );
-  }
-  #reverting(edits: () => void): void {
-    this.#isReverting = true;
-    try {
-      edits();
-    } finally {
-      this.#isReverting = false;
-    }
+    return this.#edits.run(() => {
+      this.#isReverting = true;
+      try {
+        return this.#undo.revert(direction, edits => this.#transact(() => edits(this.#document)));
+      } finally {
+        this.#isReverting = false;
+      }
+    });
   }
 
   /**
@@ -263,6 +309,7 @@ export class SpaceDocument<Shape = unknown> {
    * our own.
    */
   subscribe(notify: (event: ChangeEvent) => void): () => void {
+    checkFunction('the argument of subscribe()', notify);
     const subscriber: Subscriber = {
       notify: () => {
         const changes = this.#queues.get(subscriber)?.splice(0);
@@ -287,65 +334,25 @@ export class SpaceDocument<Shape = unknown> {
     return this.#queues.keys();
   }
   #changed(changes: readonly DocumentChange[], local: boolean): void {
-    for (const change of changes) {
-      this.#snapshot.invalidate(change);
-      this.#queue({ ...change, local });
-    }
+    for (const change of changes) this.#snapshot.invalidate(change);
+    if (this.#queues.size === 0) return;
+    for (const change of shownChanges(this.#values.document, changes)) this.#queue({ ...change, local });
   }
   #queue(change: SpaceChange): void {
     for (const queue of this.#queues.values()) queue.push(change);
   }
 
-  /** Anyone who holds a value can edit it, so every edit is routed through the replica. */
   get #document(): Document {
     const { document } = this.#values;
     if (document === this.#known) return document;
     this.#known = document;
     this.#snapshot.invalidateAll();
-    this.#undo.record(document, ({ container, changes }) => {
-      this.#edits.checkConfinement(this.#values.documentId);
-      // A deletion has no `changes`, and an undo passes through states that it does not leave behind.
-      if (changes !== undefined && !this.#isReverting) warnIfHidden(this.name, container);
-    });
+    this.#undo.record(document);
     document.subscribe(({ local, changes }) => {
       if (!local) return;
       this.#undo.note(changes);
       this.#changed(changes, local);
     });
-    document.owner = edits =>
-      this.#edits.run(() => {
-        try {
-          this.#commit(document, edits);
-        } finally {
-          this.#undo.edited();
-        }
-      });
     return document;
-  }
-
-  /** If `edits` throws, what it did until then is stored, and the error is thrown again. */
-  #commit(document: Document, edits: () => void): void {
-    if (this.#values.document !== document)
-      throw new Error(
-        'this value is from before a key change or a fork of the log; ask the document for it again',
-      );
-    const thrown: unknown[] = [];
-    const rolledBack = this.#savepoint();
-    try {
-      this.#values.transact(() => {
-        this.#isInTransaction = true;
-        try {
-          edits();
-        } catch (error) {
-          thrown.push(error);
-        }
-        this.#isInTransaction = false;
-      });
-    } catch (error) {
-      if (error instanceof TransactionTooLarge) rolledBack();
-      else this.#spoilt();
-      throw error;
-    }
-    if (thrown.length > 0) throw thrown[0];
   }
 }

@@ -1,7 +1,8 @@
 /** `SpaceText`: a collaborative text of a space, as programs use it. */
+import { checkArgumentCount } from '../base/arguments.ts';
 import type { DocumentId } from '../base/ids.ts';
 import type { TextSession } from './document-sessions.ts';
-import type { Edits } from './edits.ts';
+import { checkFunction, type Edits } from './edits.ts';
 import { markOverwritten, openConflicts, type Conflict } from './pages/conflicts.ts';
 import { withStoredVersions } from './pages/shown-markdown.ts';
 import { clearMoves } from './tables/labels.ts';
@@ -10,11 +11,12 @@ import { exposeContent } from './values/content.ts';
 import { diffText } from './text-diff.ts';
 import { inStoredOrder } from './pages/stored-order.ts';
 import { tableLines } from './tables/syntax.ts';
+import type { Participant } from './transactions.ts';
 
 /**
  * A text that several people write at once. Positions count UTF-16 code units. It is a separate document,
- * beside the values of the document that it was requested from. So what is written into it during a
- * `transact` is not part of that transaction.
+ * beside the values of the document that it was requested from. What is written into it during a
+ * `transact` is dropped if that throws, but others may get it apart from the values.
  */
 export class SpaceText {
   /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
@@ -26,6 +28,27 @@ export class SpaceText {
   readonly session: TextSession;
   /** @internal */
   readonly edits: Edits;
+  /** Edits that wait for the end of a transaction. A text cannot be rolled back, so it does not have them yet. */
+  readonly #held: (() => void)[] = [];
+  /** The text after those edits. */
+  #draft: string | undefined;
+  readonly #participant: Participant = {
+    savepoint: () => {
+      const { length } = this.#held;
+      const draft = this.#draft;
+      return {
+        rollBack: () => {
+          this.#held.length = length;
+          this.#draft = draft;
+        },
+        close: () => undefined,
+      };
+    },
+    end: () => {
+      this.#draft = undefined;
+      for (const edit of this.#held.splice(0)) edit();
+    },
+  };
 
   /** @internal */
   constructor(edits: Edits, documentId: DocumentId) {
@@ -36,7 +59,7 @@ export class SpaceText {
 
   /** The present text. */
   toString(): string {
-    return this.session.text();
+    return this.#draft ?? this.session.text();
   }
   /** The text itself, so that it can be used wherever a document's snapshot can. */
   toJSON(): string {
@@ -44,11 +67,12 @@ export class SpaceText {
   }
   /** In UTF-16 code units. */
   get length(): number {
-    return this.session.text().length;
+    return this.toString().length;
   }
 
   /** Inserts `text` before the position `at`. */
   insert(at: number, text: string): void {
+    checkArgumentCount('text.insert(at, text)', arguments, 2);
     this.#write(at, at, text);
   }
   /** Deletes `length` code units, from `at` on. */
@@ -60,7 +84,14 @@ export class SpaceText {
    * rest meanwhile stays. A competing value that is unchanged from `toMarkdown()` stays as it is.
    */
   set(text: string): void {
+    checkArgumentCount('text.set(text)', arguments, 1);
     checkText(text);
+    this.#edit(
+      () => this.#set(text),
+      () => text,
+    );
+  }
+  #set(text: string): void {
     const { documents, catalogueId } = this.edits;
     const { session } = this;
     const stored = this.toString();
@@ -76,7 +107,7 @@ export class SpaceText {
     // An export has its tables in their drawn order. Written back, they must not be rearranged again.
     const isExport = drawn !== stored && sizeOf(diffText(drawn, wanted)) < sizeOf(diffText(stored, wanted));
     if (!isExport) {
-      this.edits.run(() => session.write(diffText(stored, wanted)));
+      session.write(diffText(stored, wanted));
       return;
     }
     const rewritten = conflicts.filter(({ to }) =>
@@ -88,19 +119,17 @@ export class SpaceText {
       conflicts.filter(one => !rewritten.includes(one)),
     );
     const inPlace = inStoredOrder(drawn, orders, wanted);
-    this.edits.run(() => {
-      if (inPlace !== undefined) session.write(diffText(stored, inPlace));
-      if (ordered(this.toString(), tableOrders(session.crdt())) === wanted) return;
-      // The drawn order becomes the stored one. That rewrites the cells, so their versions all stay as text.
-      session.transact(edit => {
-        clearMoves(edit);
-        markOverwritten(
-          edit,
-          rewritten.flatMap(({ keys }) => keys),
-        );
-      });
-      session.write(diffText(this.toString(), spelledOut));
+    if (inPlace !== undefined) session.write(diffText(stored, inPlace));
+    if (ordered(this.toString(), tableOrders(session.crdt())) === wanted) return;
+    // The drawn order becomes the stored one. That rewrites the cells, so their versions all stay as text.
+    session.transact(edit => {
+      clearMoves(edit);
+      markOverwritten(
+        edit,
+        rewritten.flatMap(({ keys }) => keys),
+      );
     });
+    session.write(diffText(this.toString(), spelledOut));
   }
   /** An export spells out every competing version. Written back, they would be drawn a second time. */
   #withStoredVersions(text: string, drawn: string, conflicts: readonly Conflict[]): string {
@@ -117,7 +146,24 @@ export class SpaceText {
       throw new RangeError(
         `the text has ${String(length)} units, and no place from ${String(from)} to ${String(to)}`,
       );
-    this.edits.run(() => this.session.write([{ from, to, insert }]));
+    this.#edit(
+      () => this.session.write([{ from, to, insert }]),
+      text => text.slice(0, from) + insert + text.slice(to),
+    );
+  }
+
+  /** `preview`: what `edit` will make of a text. */
+  #edit(edit: () => void, preview: (text: string) => string): void {
+    const { transactions } = this.edits;
+    this.edits.run(() => {
+      if (!transactions.isOpen) {
+        edit();
+        return;
+      }
+      transactions.join(this.#participant);
+      this.#draft = preview(this.toString());
+      this.#held.push(edit);
+    });
   }
 
   /** Undoes our own last edits, as far as they still stand. False if nothing is left to undo. */
@@ -130,6 +176,7 @@ export class SpaceText {
   }
   #revert(which: 'undo' | 'redo'): boolean {
     if (this.session.isReadOnly) return false;
+    if (this.edits.transactions.isOpen) throw new Error(`${which}() cannot be called inside a transaction`);
     return this.edits.run(() => {
       const changes = this.session.revert(which);
       this.session.notify(changes, undefined);
@@ -139,6 +186,7 @@ export class SpaceText {
 
   /** Called for every change, including our own. */
   subscribe(notify: () => void): () => void {
+    checkFunction('the argument of subscribe()', notify);
     return this.edits.subscribe(documentId => documentId === this.session.documentId, notify);
   }
 }

@@ -2,11 +2,14 @@
  * An open space, as programs use it. It is the same in a browser and in Node; only the platform
  * under its runtime differs.
  */
+import { checkArgumentCount, checkKnown, signalOf } from '../base/arguments.ts';
 import { firstPageIdOf, catalogueIdOf, type DocumentId } from '../base/ids.ts';
 import { Listeners } from '../base/listeners.ts';
 import { documentEngine } from '../replica/documents/document-engine.ts';
+import { cleanName } from '../replica/peers/profile.ts';
 import { nobleCrypto } from '../base/crypto.ts';
 import { afterRead, missingFrom, newSession } from '../sync/session-token.ts';
+import { failedDisk, type Entries } from './directory.ts';
 import { Edits, isolated, SpaceClosed } from './edits.ts';
 import type { Files } from './files/files.ts';
 import { linkAt } from './link.ts';
@@ -16,8 +19,10 @@ import { namedDocumentIdOf, namedTextIdOf } from './names.ts';
 import { membersOf, Network, type SpaceMember } from './network.ts';
 import type { SpaceOptions } from './options.ts';
 import { Presence, someone } from './presence.ts';
+import { ignoreExpected } from './runtime/failures.ts';
 import type { RuntimeOptions, SpaceRuntime } from './runtime/space-runtime.ts';
 import { linger, whenDelivered } from './services/delivery.ts';
+import { DirectoryService } from './services/directory.ts';
 import { useFiles } from './services/files.ts';
 import type { MailboxService } from './services/mailbox.ts';
 import { useNames, type NamesService } from './services/names.ts';
@@ -33,7 +38,6 @@ import { Messages } from './transient/messages.ts';
 import { overlayOf } from './transient/overlay.ts';
 import { Transient } from './transient/transient.ts';
 import { until, type Watched } from './until.ts';
-import { warnOfUnknown } from './warnings.ts';
 
 /** Which copies `whenDelivered` waits for. */
 export interface DeliveryOptions extends WaitOptions {
@@ -51,6 +55,11 @@ export interface SyncOptions extends WaitOptions {
 
 /** Changes of status are gathered for this long: nobody can read a status that changes more often. */
 const statusSoonMs = 60;
+
+function linkOf(runtime: SpaceRuntime, { appUrl, signaling = [] }: SpaceOptions): string {
+  const link = runtime.locks.shareLink();
+  return appUrl === undefined || link === '' ? link : linkAt(appUrl, link, signaling);
+}
 
 /**
  * An open space: this device's copy of its documents, and the links to its other members. `openSpace`
@@ -95,19 +104,28 @@ export class Space {
   #isReportQueued = false;
   #closing: Promise<void> | undefined;
 
-  private constructor(runtime: SpaceRuntime, network: Network, names: NamesService, options: SpaceOptions) {
+  private constructor(
+    runtime: SpaceRuntime,
+    network: Network,
+    names: NamesService,
+    entry: DirectoryService,
+    options: SpaceOptions,
+  ) {
     const { driver, documents, locks, platform, spaceId } = runtime;
     this.runtime = runtime;
     this.network = network;
     this.#options = options;
     this.#names = names;
     this.#synced = new Synced(driver, locks, names.countByLog);
-    this.#edits = new Edits(documents, catalogueIdOf(nobleCrypto, spaceId));
+    this.#edits = new Edits(documents, catalogueIdOf(nobleCrypto, spaceId), () => locks.isRemoved);
     this.page = new SpaceText(this.#edits, firstPageIdOf(nobleCrypto, spaceId));
     this.#files = useFiles(runtime);
     this.transient = new Transient({ driver, mesh: platform.network.mesh, overlay: overlayOf(driver) });
     this.messages = new Messages(this.transient);
-    this.presence = new Presence(runtime, this.transient, name => names.setName(name));
+    this.presence = new Presence(runtime, this.transient, name => {
+      names.setName(name);
+      entry.setOwnName(name);
+    });
     this.#reported = JSON.stringify(this.status);
     runtime.use({
       onEffect: ({ type }) => {
@@ -121,6 +139,7 @@ export class Space {
       // Catching up need not come with an effect.
       tick: () => {
         if (this.#watchers.size > 0) this.#changed();
+        this.#adoptSignedName();
         this.presence.poll();
       },
       mustReopen: () => this.#ended(),
@@ -132,8 +151,9 @@ export class Space {
   static async open(
     openRuntime: (options: RuntimeOptions) => Promise<SpaceRuntime>,
     options: SpaceOptions,
+    directory: Entries,
   ): Promise<Space> {
-    const { autoReopen = false, mailbox = false, store = false, signal } = options;
+    const { autoReopen = true, mailbox = false, store = false, signal } = options;
     const runtime = await openRuntime({
       profile: someone(),
       replica: { documents: documentEngine },
@@ -156,10 +176,18 @@ export class Space {
       const network = new Network(runtime);
       const names = useNames(runtime);
       warnOfOtherVersions(runtime, line => console.warn(line));
+      const stored = await directory.read(runtime.spaceId).catch(failedDisk);
+      const entry = new DirectoryService(runtime, directory, stored, () => linkOf(runtime, options));
+      // A full disk keeps no space from opening, unless that would be out of reach afterwards.
+      const isLinkKnown =
+        stored.link !== undefined || (options.link !== undefined && options.name === undefined);
+      await entry.store(options.link).catch(isLinkKnown ? ignoreExpected : failedDisk);
       // Services that write are added after recovery.
       await runtime.start();
       signal?.throwIfAborted();
-      const space = new Space(runtime, network, names, options);
+      const space = new Space(runtime, network, names, entry, options);
+      if (stored.ownName !== undefined) space.presence.set({ name: cleanName(stored.ownName) });
+      space.#adoptSignedName();
       if (connectionCode) space.#connection = new connectionCode.StoreConnection(runtime);
       if (storeCode && space.#connection) space.#store = new storeCode.Store(space.#connection);
       if (mailboxCode)
@@ -181,13 +209,12 @@ export class Space {
    * write unless it joined by a reading link. Empty while `locks` can give none.
    */
   get link(): string {
-    const link = this.runtime.locks.shareLink();
-    const { appUrl, signaling = [] } = this.#options;
-    return appUrl === undefined || link === '' ? link : linkAt(appUrl, link, signaling);
+    return linkOf(this.runtime, this.#options);
   }
 
   /** The same document on every device, without anybody creating it. `Shape` types its values. */
   document<Shape = unknown>(name: string): SpaceDocument<Shape> {
+    checkArgumentCount('space.document(name)', arguments, 1);
     let document = this.#named.get(name);
     if (document === undefined) {
       document = new SpaceDocument(
@@ -259,7 +286,8 @@ export class Space {
    * A session token for all that was read and written here, in documents and in the store. Resolves
    * once the disk has the edits, because no other copy can get them before.
    */
-  async token({ signal }: WaitOptions = {}): Promise<string> {
+  async token(options: WaitOptions = {}): Promise<string> {
+    const signal = signalOf('space.token()', options);
     await this.#until(() => this.status.kept, signal);
     const documents = afterRead(newSession, this.runtime.replica.clock);
     return encodeToken(this.runtime.spaceId, {
@@ -269,12 +297,10 @@ export class Space {
   }
   /** Resolves once this copy has all that the token's session had read and written. */
   async reach(token: string, options: WaitOptions = {}): Promise<void> {
+    const signal = signalOf('space.reach()', options);
     const { documents, store } = decodeToken(this.runtime.spaceId, token);
     const { driver } = this.runtime;
-    await this.#until(
-      () => missingFrom(documents, clock => driver.replica.lacks(clock)) === 0,
-      options.signal,
-    );
+    await this.#until(() => missingFrom(documents, clock => driver.replica.lacks(clock)) === 0, signal);
     if (store !== undefined && !driver.replica.isReader)
       await this.#store?.get('', { ...options, after: token });
   }
@@ -293,7 +319,7 @@ export class Space {
    * mailbox holds. Rejects with `SpaceClosed`, or with the signal's reason.
    */
   async whenSynced(options: SyncOptions = {}): Promise<void> {
-    warnOfUnknown('whenSynced()', options, ['mailbox', 'signal']);
+    checkKnown('whenSynced()', options, ['mailbox', 'signal']);
     const { mailbox = false, signal } = options;
     if (mailbox && this.#mailbox === undefined)
       throw new TypeError("whenSynced({ mailbox: true }) needs openSpace({ mailbox: true }), or 'if-on'");
@@ -306,7 +332,7 @@ export class Space {
    * signal's reason. For the bytes of a file, use its `kept()`.
    */
   async whenDelivered(options: DeliveryOptions = {}): Promise<void> {
-    warnOfUnknown('whenDelivered()', options, ['devices', 'mailbox', 'signal']);
+    checkKnown('whenDelivered()', options, ['devices', 'mailbox', 'signal']);
     const { devices = 1, mailbox = false, signal } = options;
     if (!Number.isInteger(devices) || devices < 1)
       throw new RangeError(`devices must be a whole number, 1 or more; got ${String(devices)}`);
@@ -396,6 +422,13 @@ export class Space {
       this.#watchers.clear();
       await files;
     }
+  }
+
+  /** A device that has only signed its name, as up to version 1.5, goes by that until the program gives one. */
+  #adoptSignedName(): void {
+    const { profile, replica } = this.runtime;
+    const name = this.#names.hasName ? undefined : this.#names.names.get(replica.deviceId)?.name;
+    if (name !== undefined && name !== profile.name) this.runtime.setProfile({ ...profile, name });
   }
 
   #ended(): void {

@@ -5,11 +5,12 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { checkKnown } from '../base/arguments.ts';
 import { invitationOf } from './link.ts';
+import { FolderDirectory } from './process/folder-directory.ts';
 import { MemoryNetwork } from './process/memory-network.ts';
 import { openInFolder } from './process/open-in-folder.ts';
 import { Space } from './space.ts';
-import { warnOfUnknown, warnOnce } from './warnings.ts';
 
 /** The options of a test network. */
 export interface TestNetworkOptions {
@@ -26,7 +27,7 @@ export interface TestSpaceOptions {
   readonly link?: string | undefined;
   /** Joins the space's Raft group, so that `space.store` can be used. */
   readonly store?: boolean;
-  /** Follows a key change in place, instead of setting `status.mustReopen`. */
+  /** As for `openSpace`. */
   readonly autoReopen?: boolean;
 }
 
@@ -63,7 +64,7 @@ export class TestNetwork {
   readonly #candidates = new Map<string, Space>();
 
   constructor(options: TestNetworkOptions = {}) {
-    warnOfUnknown('TestNetwork', options, ['voters']);
+    checkKnown('TestNetwork', options, ['voters']);
     if (![undefined, 3, 5].includes(options.voters))
       throw new RangeError(`voters must be 3 or 5; got ${String(options.voters)}`);
     this.#voters = options.voters;
@@ -74,7 +75,7 @@ export class TestNetwork {
    * until the network is closed, so closing its space and opening it again is a reload.
    */
   open(device: string, options: TestSpaceOptions = {}): Promise<Space> {
-    warnOfUnknown('network.open()', options, ['link', 'store', 'autoReopen']);
+    checkKnown('network.open()', options, ['link', 'store', 'autoReopen']);
     const space = this.#open(device, options.link ?? this.#link, {
       store: this.#voters !== undefined,
       ...options,
@@ -100,7 +101,8 @@ export class TestNetwork {
       dataDir: join(folder, String(this.#devices.get(device))),
       connect: this.#network.connect.bind(this.#network, device),
     };
-    const space = await Space.open(runtime => openInFolder(folderOptions, runtime), options);
+    const directory = new FolderDirectory(folderOptions.dataDir);
+    const space = await Space.open(runtime => openInFolder(folderOptions, runtime), options, directory);
     this.#spaces.push(space);
     if (options.store === true) await this.#addVoter(device, space);
     return space;
@@ -138,7 +140,7 @@ export class TestNetwork {
   /** Resolves once each of `spaces` has everything that any of them had when this was called, also in a Yjs provider. */
   async sync(...spaces: readonly Space[]): Promise<void> {
     if (spaces.length < 2)
-      warnOnce('network.sync() waits for nothing unless you name the spaces, as in sync(ana, bo).');
+      throw new TypeError('network.sync() needs two or more spaces, as in sync(ana, bo)');
     for (const { flushers } of spaces) flushers.notify();
     const tokens = await Promise.all(spaces.map(space => space.token()));
     await Promise.all(spaces.flatMap(space => tokens.map(token => space.reach(token))));

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import type { DocumentMap } from '../crdt/document/handles/map.ts';
 import { DocumentController } from './lit.ts';
 import { soon, useSpaces } from './spaces.testing.ts';
-import { SnapshotCache } from './values/snapshot.ts';
 
 const spaces = useSpaces();
 const alone = () => spaces.open('ana', { signaling: [], store: false });
@@ -62,7 +61,7 @@ describe('undo', () => {
         const unsubscribe = document.subscribe(() => seen.push(document.toJSON()));
         for (const edits of all) {
           document.transact(() => edits.forEach(one => edit(document.map('root'), one)));
-          expect(document.toJSON().root ?? {}).toEqual(new SnapshotCache().read(document.map('root')));
+          expect(document.toJSON().root ?? {}).toEqual(document.map('root').toJSON());
         }
         unsubscribe();
         // A transaction without a visible effect may be skipped.
@@ -92,7 +91,7 @@ describe('undo', () => {
               else document.transact(() => edits.forEach(one => edit(document.map('root'), one)));
             }
           await agree();
-          expect(ana.toJSON().root ?? {}).toEqual(new SnapshotCache().read(ana.map('root')));
+          expect(ana.toJSON().root ?? {}).toEqual(ana.map('root').toJSON());
         }
       }),
       { numRuns: 8, endOnFailure: true },

@@ -1,5 +1,5 @@
 /** Checks what programs pass in. The models would shorten or ignore a bad value without an error. */
-import { decodeSpan, type Dated, type TimeSpan } from '../base/time-span.ts';
+import { datedTitle, decodeSpan, type Dated, type TimeSpan } from '../base/time-span.ts';
 import { cleanTitle, titleLengthMax } from '../base/values.ts';
 
 /** The state of the space does not allow a call. Nothing was changed. */
@@ -57,7 +57,9 @@ export function checkKeys(name: string, options: unknown, allowed: readonly stri
 export const isCalendarDay = (day: string): boolean => new Date(day).toJSON() === `${day}T00:00:00.000Z`;
 
 /** @internal */
-export function parseTime({ start, end, timeZone, allDay = false }: Time, label: string): Dated {
+export function parseTime(time: Time, label: string): Dated {
+  checkKeys('time', time, ['start', 'end', 'timeZone', 'allDay']);
+  const { start, end, timeZone, allDay = false } = time;
   checkOneOf('time.allDay', allDay, [true, false]);
   checkText('time.timeZone', timeZone);
   // Throws a RangeError that names an unknown zone.
@@ -70,6 +72,10 @@ export function parseTime({ start, end, timeZone, allDay = false }: Time, label:
   if (dated === undefined)
     throw new RangeError(
       `time needs a start and a later end, such as 2027-06-14T12:00:00Z; got ${start} and ${end}`,
+    );
+  if (!datedTitle(dated).startsWith(cleanTitle(label)))
+    throw new RangeError(
+      `a title and its time may have ${String(titleLengthMax)} characters together; shorten the title`,
     );
   return dated;
 }

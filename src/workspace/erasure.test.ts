@@ -91,10 +91,10 @@ test.each(knownKinds)(
 );
 
 test(
-  'without autoReopen, a program erases and then opens the space again',
+  'with autoReopen off, a program erases and then opens the space again',
   { ...soon, tags: 'rest' },
   async () => {
-    const space = await network.open('Ana');
+    const space = await network.open('Ana', { autoReopen: false });
     space.page.set(secret);
     space.page.set('Log');
     expect(await space.locks.eraseHistory('Ana')).toEqual({ ok: true });

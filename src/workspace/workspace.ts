@@ -182,7 +182,7 @@ const opened = new WeakMap<Space, readonly [Workspace, WorkspaceContext]>();
  * import { openSpace } from 'peerloom/space';
  * import { openWorkspace } from 'peerloom/workspace';
  *
- * const space = await openSpace({ folder: 'bot-data' });
+ * const space = await openSpace({ folder: 'bot-data', name: 'club' });
  * const workspace = await openWorkspace(space);
  * const board = workspace.create('board', 'Regatta', { columns: ['To do', 'Done'] });
  * board.addCard('To do', { title: 'Paint the boat' });

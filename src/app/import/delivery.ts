@@ -21,6 +21,7 @@ import { titleOf } from '../../workspace/model/titles.ts';
 import { ImageStore } from '../images/image-store.ts';
 import { linesOf } from '../images/store-picture.ts';
 import { shrink } from '../images/shrink.ts';
+import { cleanFileName } from '../../space/files/file-list.ts';
 import { FileFailure } from '../../space/files/failure.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -393,7 +394,7 @@ export class Delivery {
   ): Promise<{ readonly address: string } | { readonly reason: Reason }> {
     const files = await this.#options.session.files();
     try {
-      const { address } = await files.add(file, { name, signal: this.#stopped.signal });
+      const { address } = await files.add(file, { name: cleanFileName(name), signal: this.#stopped.signal });
       return { address };
     } catch (error) {
       if (!(error instanceof FileFailure)) throw error;

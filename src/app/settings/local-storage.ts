@@ -1,8 +1,4 @@
-/**
- * The storage session: how much this browser stores, whether it may be evicted, and backup files. The page
- * asks the browser for persistent storage only once someone has written something: browsers refuse a page
- * that asks on its first load, and some ask the person.
- */
+/** The storage session: how much this browser stores, whether it may be evicted, and backup files. */
 import type { DeviceId } from '../../base/ids.ts';
 import type {
   CarriedFile,
@@ -15,34 +11,21 @@ import type {
 } from '../session/storage-session.ts';
 import { isFileCarried } from '../export/carried-key.ts';
 import type { SpaceFiles } from '../export/space-files.ts';
-import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
-
-/** After the first edit. Nobody is asked anything in the middle of a word. */
-const askAfterMs = 1500;
+import { EvictionGuard, storageManager } from '../../storage/indexeddb/storage-manager.ts';
 
 const spaceFiles = () => import('../export/space-files.ts');
 const carriedFile = () => import('../export/carried-file.ts');
 
-export class LocalStorage implements StorageSession {
+export class LocalStorage extends EvictionGuard implements StorageSession {
   readonly wasCleared: boolean;
   /** A key rotation replaces the replica and the keys. */
   readonly #files: () => SpaceFiles;
-  readonly #changed: () => void;
-  #asked = false;
-  isProtected = false;
 
   constructor(files: () => SpaceFiles, wasCleared: boolean, changed: () => void) {
+    super(changed);
     this.#files = files;
     this.wasCleared = wasCleared;
-    this.#changed = changed;
-    void this.#note(storageManager().persisted());
-  }
-
-  /** Call it when something was written here. */
-  edited(): void {
-    if (this.#asked) return;
-    this.#asked = true;
-    if (!this.isProtected) setTimeout(() => void this.protect(), askAfterMs);
+    void this.refresh();
   }
 
   async read(): Promise<StorageReading> {
@@ -52,19 +35,6 @@ export class LocalStorage implements StorageSession {
 
   compaction(): Compaction | undefined {
     return this.#files().replica.history;
-  }
-
-  async protect(): Promise<boolean> {
-    await this.#note(storageManager().persist());
-    return this.isProtected;
-  }
-
-  async #note(asking: Promise<boolean>): Promise<void> {
-    // A browser that cannot answer has promised nothing.
-    const isProtected = await asking.catch(() => false);
-    if (isProtected === this.isProtected) return;
-    this.isProtected = isProtected;
-    this.#changed();
   }
 
   async wholeSpace(progress?: OnProgress): Promise<EncryptedCopy> {

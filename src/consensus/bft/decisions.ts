@@ -2,7 +2,7 @@
  * What a member of either Byzantine engine has on disk: decisions, each with the signatures that
  * prove it to anybody, and a snapshot in place of the older ones.
  */
-import { checkType } from '../../base/arguments.ts';
+import { checkKnown, checkType } from '../../base/arguments.ts';
 import { assert } from '../../base/assert.ts';
 import { Machine } from '../machine/machine.ts';
 import type { MemberId } from '../member.ts';
@@ -33,11 +33,13 @@ export interface DecisionChange {
 
 /** Chosen when a group is founded, and the same for all its members. */
 export interface BftOptions {
-  /** In version 2 members sign their requests, so that no proposer can alter one. The default is 1. */
+  /** In version 2, the default, members sign their requests. In version 1 a lying proposer can alter one. */
   readonly version?: 1 | 2;
 }
 
-export interface StoredDecisions extends BftOptions {
+export interface StoredDecisions {
+  /** Missing in what was stored before version 2 existed. */
+  readonly version?: 1 | 2;
   /** The voters that it trusts until it has a snapshot. */
   readonly trusted: readonly MemberId[];
   readonly snapshot: Snapshot | undefined;
@@ -46,6 +48,9 @@ export interface StoredDecisions extends BftOptions {
   readonly compactedTo: number;
 }
 
+/** A stored group keeps the version with which it was founded. */
+export const optionsOf = ({ version = 1 }: StoredDecisions): BftOptions => ({ version });
+
 export class DecisionLog {
   readonly trusted: readonly MemberId[];
   readonly version: 1 | 2;
@@ -53,7 +58,9 @@ export class DecisionLog {
   compactedTo = -1;
   readonly #decisions = new Map<number, Decision>();
 
-  constructor(trusted: readonly MemberId[], { version = 1 }: BftOptions = {}) {
+  constructor(trusted: readonly MemberId[], options: BftOptions = {}) {
+    checkKnown('a group', options, ['version']);
+    const { version = 2 } = options;
     assert([1, 2].includes(version), `a group's version is 1 or 2; got ${version}`);
     this.version = version;
     this.trusted = trusted;

@@ -68,11 +68,11 @@ describe.each(Object.entries(engines))('%s', (_name, found) => {
   test.each(Object.entries(forgeries))(
     '[PBFT15] [TEND18] a request rewritten with %s has no effect',
     (_how, forge) => {
-      expect(rewrite({ version: 2 }, forge)).toEqual(['Ana']);
+      expect(rewrite({}, forge)).toEqual(['Ana']);
     },
   );
   test('forging a request succeeds in protocol version 1', () => {
-    expect(rewrite({}, item => item)).toEqual(['Eve']);
+    expect(rewrite({ version: 1 }, item => item)).toEqual(['Eve']);
   });
   test('[PBFT16] a member that catches up by a snapshot accuses nobody', { tags: 'rest' }, () => {
     const group = found({});

@@ -2,7 +2,13 @@
  * What a PBFT replica has on disk besides decisions. The paper's replicas never restart; ours write
  * every promise before it leaves, so a restarted replica is slow and not faulty.
  */
-import { changeDecisions, DecisionLog, type DecisionChange, type StoredDecisions } from '../bft/decisions.ts';
+import {
+  changeDecisions,
+  DecisionLog,
+  optionsOf,
+  type DecisionChange,
+  type StoredDecisions,
+} from '../bft/decisions.ts';
 import type { ValueId } from '../bft/value.ts';
 import type { Assignment, NewView, Prepared, StableCheckpoint } from './messages.ts';
 
@@ -44,7 +50,7 @@ export class PbftLog extends DecisionLog {
   readonly slots = new Map<number, Slot>();
 
   static restored(stored: StoredPbftLog): PbftLog {
-    const log = new PbftLog(stored.trusted, stored);
+    const log = new PbftLog(stored.trusted, optionsOf(stored));
     log.restore(stored);
     [log.view, log.newView, log.stable] = [stored.view, stored.newView, stored.stable];
     for (const slot of stored.slots) log.slots.set(slot.accepted.sequence, slot);

@@ -6,6 +6,7 @@
 import {
   changeDecisions,
   DecisionLog,
+  optionsOf,
   type DecisionChange,
   type Signatures,
   type StoredDecisions,
@@ -69,7 +70,7 @@ export class MemoryChain extends DecisionLog {
   said: Said | undefined = undefined;
 
   static restored(stored: StoredChain): MemoryChain {
-    const chain = new MemoryChain(stored.trusted, stored);
+    const chain = new MemoryChain(stored.trusted, optionsOf(stored));
     chain.restore(stored);
     chain.said = stored.said;
     return chain;

@@ -86,6 +86,11 @@ export class Container {
     this.#leaf = value;
   }
 
+  /** The value, if anything has made it yet. */
+  get loadedLeaf(): unknown {
+    return this.#leaf;
+  }
+
   get hasLeaf(): boolean {
     return this.#leaf !== undefined;
   }

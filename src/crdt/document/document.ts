@@ -21,6 +21,7 @@ import { applyBatch } from './apply.ts';
 import { ChangeLog } from './change-log.ts';
 import { Container, type NotePresence } from './container.ts';
 import type { DocumentCounter } from './handles/counter.ts';
+import { FixedBinding } from './handles/handle.ts';
 import { DocumentMap } from './handles/map.ts';
 import type { DocumentList } from './handles/list.ts';
 import type { DocumentRegister } from './handles/registers.ts';
@@ -31,7 +32,7 @@ import { History } from './history.ts';
 import { mapCode, type LeafChange, type LeafOp } from './kinds.ts';
 import type { MapOp } from '../map/messages.ts';
 import { countersOfBatch, type DocumentBatch, type DocumentChange, type DocumentEvent } from './messages.ts';
-import { Rollback } from './rollback.ts';
+import { Rollback, type Savepoint } from './rollback.ts';
 import { Transaction } from './transaction.ts';
 
 /** A Lamport time stays exact in a double. */
@@ -56,6 +57,15 @@ export interface LocalEdit {
    * before `run` too, and then says what is about to happen.
    */
   readonly changes: (() => readonly LeafChange[]) | undefined;
+}
+
+/** @internal */
+export interface HeldTransaction {
+  savepoint(): Savepoint;
+  /** Its edits so far. */
+  batch(): DocumentBatch | undefined;
+  /** The next call of `transact` or `atomically`, which must follow at once, ends it. */
+  release(): void;
 }
 
 /**
@@ -84,11 +94,6 @@ export class Document {
   readonly history: History | undefined;
   /** For the handles: the objects through which users edit a value (handles/). */
   readonly rollback: Rollback;
-  /**
-   * Called with each edit that a handle makes outside a transaction. An owner that must store every
-   * batch sets it, and runs the edit in a `transact` of its own, or throws to refuse it.
-   */
-  owner: ((edit: () => void) => void) | undefined;
   /** Runs each local edit instead of the document, and can look at the value before and after it. For undo. */
   recorder: ((edit: LocalEdit) => readonly (LeafOp | MapOp)[]) | undefined;
   readonly #version: VectorClock = new Map();
@@ -102,13 +107,15 @@ export class Document {
   readonly #frontier: Map<ReplicaId, number> | undefined;
   readonly #listeners = new Listeners<[event: DocumentEvent]>();
   #open: Transaction | undefined = undefined;
+  /** A held transaction, which the next `transact` continues and ends. */
+  #released: Transaction | undefined = undefined;
 
   constructor(context: Context, options: DocumentOptions = {}) {
     this.context = context;
     this.rollback = new Rollback(context, this.containers);
     if (options.history !== false) this.history = new History();
     this.#frontier = options.isOrdered === true ? undefined : new Map();
-    this.root = new DocumentMap(this, this.containers);
+    this.root = new DocumentMap(new FixedBinding(this, this.containers));
   }
 
   text(key: string): DocumentText {
@@ -163,18 +170,15 @@ export class Document {
       edits();
       return undefined;
     }
-    const { replicaId, counter } = this.context;
-    const first = this.#ofLog(this.#version, replicaId);
-    if (counter.next === 0) counter.next = first;
-    assert(counter.next === first, 'the counter of a document is drawn from by that document alone');
-    this.#open = new Transaction(replicaId, first, this.#listeners.size > 0);
+    this.#open = this.#released ?? this.#begin();
+    this.#released = undefined;
     let batch: DocumentBatch | undefined;
     try {
       edits();
     } finally {
       const open = this.#open;
       this.#open = undefined;
-      if (open.end > first) {
+      if (open.end > open.first) {
         batch = this.#batchOf(open);
         this.#advance(batch, open.end, this.#nextTime);
         if (this.#listeners.size > 0) this.#tell({ local: true, batch, changes: open.changes.finish() });
@@ -197,11 +201,30 @@ export class Document {
     });
   }
 
-  /** Runs `edits` in the open transaction, or else in a new one. For the handles. */
-  join(edits: () => void): DocumentBatch | undefined {
-    if (this.#open !== undefined || this.owner === undefined) return this.transact(edits);
-    this.owner(edits);
-    return undefined;
+  /**
+   * Opens a transaction that no callback delimits, so that those of several documents can end together.
+   * @internal
+   */
+  hold(): HeldTransaction {
+    assert(this.#open === undefined, 'only an outermost transaction is held');
+    const open = this.#begin();
+    this.#open = open;
+    return {
+      savepoint: () => this.rollback.savepoint(open),
+      batch: () => (open.end > open.first ? this.#batchOf(open) : undefined),
+      release: () => {
+        this.#open = undefined;
+        this.#released = open;
+      },
+    };
+  }
+
+  #begin(): Transaction {
+    const { replicaId, counter } = this.context;
+    const first = this.#ofLog(this.#version, replicaId);
+    if (counter.next === 0) counter.next = first;
+    assert(counter.next === first, 'the counter of a document is drawn from by that document alone');
+    return new Transaction(replicaId, first, this.#listeners.size > 0);
   }
 
   /** Records operations that `container` has just taken. For the handles. */
@@ -210,7 +233,7 @@ export class Document {
     run: () => readonly (LeafOp | MapOp)[],
     changes?: () => readonly LeafChange[],
   ): DocumentBatch | undefined {
-    if (this.#open === undefined) return this.join(() => this.edit(container, run, changes));
+    if (this.#open === undefined) return this.transact(() => this.edit(container, run, changes));
     this.rollback.willChange(container);
     const ops = this.recorder === undefined ? run() : this.recorder({ container, run, changes });
     this.#open.note(container, ops, this.context.counter.next, changes);

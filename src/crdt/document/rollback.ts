@@ -25,6 +25,14 @@ interface Checkpoint {
   roomBytes: number;
 }
 
+/** @internal */
+export interface Savepoint {
+  /** Takes back the edits since. */
+  rollBack(): void;
+  /** Call it once, whether or not it was rolled back. */
+  close(): void;
+}
+
 /** About what an entry of a redo log takes in memory beside its bytes. */
 const entryBytes = 128;
 
@@ -42,22 +50,33 @@ export class Rollback {
 
   /** Runs `edits` in `open`, and takes them back if it throws. Calls may nest. */
   attempt(open: Transaction, edits: () => void): void {
-    const changed = new Map<Container, () => void>();
-    const truncate = open.savepoint();
-    this.#savepoints.push(changed);
+    const savepoint = this.savepoint(open);
     try {
       edits();
     } catch (error) {
-      truncate();
-      for (const [container, restorePresence] of changed) {
-        restorePresence();
-        this.#rebuild(container, open);
-      }
-      this.#context.counter.next = open.end;
+      savepoint.rollBack();
       throw error;
     } finally {
-      this.#savepoints.pop();
+      savepoint.close();
     }
+  }
+
+  /** @internal */
+  savepoint(open: Transaction): Savepoint {
+    const changed = new Map<Container, () => void>();
+    const truncate = open.savepoint();
+    this.#savepoints.push(changed);
+    return {
+      rollBack: () => {
+        truncate();
+        for (const [container, restorePresence] of changed) {
+          restorePresence();
+          this.#rebuild(container, open);
+        }
+        this.#context.counter.next = open.end;
+      },
+      close: () => void this.#savepoints.splice(this.#savepoints.lastIndexOf(changed), 1),
+    };
   }
 
   /** Call it before the value or the presence of `container` changes. */

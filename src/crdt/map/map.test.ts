@@ -204,7 +204,7 @@ describe('bytes of map operations', () => {
     ['a table with one too many', `0102${bob}${cay}01016b010000`, 'table names too many'],
     ['replicas out of order', `0102${cay}${bob}01016b0200000100`, 'observed not sorted'],
     ['a key that is no text', '010000ff', 'number too large'],
-    ['a key too long', `0100008108${'61'.repeat(mapKeyBytesMax + 1)}02`, 'number too large'],
+    ['a key too long', `010000a108${'61'.repeat(mapKeyBytesMax + 1)}02`, 'number too large'],
   ])('[DOC12] %s is refused', (_, hex, reason) => {
     const decoded = decodeMapOps(fromHex(hex), author, 7);
     expect(decoded).toMatchObject({ ok: false });

@@ -94,7 +94,8 @@ describe('a register that can be emptied', () => {
     ['no stamp', [1]],
     ['half a stamp', [1, 'x']],
     ['a stamp out of range', [-1, 0, 'x']],
-    ['more than a value', [1, 0, 'x', 'y']],
+    ['a tag that is no string', [1, 0, 'x', 2]],
+    ['more than a value and a tag', [1, 0, 'x', 'y', 'z']],
   ])('[REG16] %s is refused', (_, value) => {
     const register = new ClearableRegister(contextOf(replicaIdOf('a')));
     register.localSet('kept');

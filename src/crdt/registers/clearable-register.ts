@@ -12,7 +12,7 @@
  * a stamp win for ever: even the last possible stamp goes with the write that carries it.
  *
  * In the register underneath, `null` means nothing. A value stands in an array, alone or after its
- * stamp.
+ * stamp. A space's maps add a tag behind it (src/space/values/SPEC.md), which means nothing here.
  */
 import type { Reader } from '../../base/codec.ts';
 import { compareHybridTime, isHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
@@ -68,9 +68,11 @@ abstract class Clearable<Change> {
 interface Stamped {
   readonly stamp: HybridTime;
   readonly value: Value;
+  readonly tag: string | undefined;
 }
 
-type StampedWrite = Stamped & { readonly id: OpId };
+/** @internal */
+export type StampedWrite = Stamped & { readonly id: OpId };
 
 /** One value: the latest. */
 export class ClearableRegister extends Clearable<RegisterChange> {
@@ -83,17 +85,19 @@ export class ClearableRegister extends Clearable<RegisterChange> {
 
   /** `undefined` if nothing was written since the last clear. */
   get value(): Value | undefined {
-    return this.#latest()?.value;
+    return this.latest()?.value;
   }
 
   /** @internal The operation that wrote `value`. */
   get write(): OpId | undefined {
-    return this.#latest()?.id;
+    return this.latest()?.id;
   }
 
-  localSet(value: Value): readonly MVSetOp[] {
-    const { wallMs, logical } = this.#context.stamp(this.#latest()?.stamp);
-    return this.register.localSet([wallMs, logical, value]);
+  localSet(value: Value, tag?: string): readonly MVSetOp[] {
+    const { wallMs, logical } = this.#context.stamp(this.latest()?.stamp);
+    return this.register.localSet(
+      tag === undefined ? [wallMs, logical, value] : [wallMs, logical, value, tag],
+    );
   }
 
   protected isHeld(held: Value): boolean {
@@ -104,15 +108,16 @@ export class ClearableRegister extends Clearable<RegisterChange> {
     return { value: this.value };
   }
 
-  #latest(): StampedWrite | undefined {
+  /** @internal Of the writes that nothing has overwritten, or of those of them whose tag `counts`. */
+  latest(counts?: (tag: string | undefined) => boolean): StampedWrite | undefined {
     let latest: StampedWrite | undefined;
     // They are in the order of replica ids, so of two equal stamps the one with the higher id
     // counts as later.
     for (const { value, dot } of this.register.siblings.siblings()) {
       const stamped = stampedOf(value);
-      if (stamped === undefined) continue;
+      if (stamped === undefined || counts?.(stamped.tag) === false) continue;
       if (latest === undefined || compareHybridTime(stamped.stamp, latest.stamp) >= 0)
-        latest = { stamp: stamped.stamp, value: stamped.value, id: dot };
+        latest = { stamp: stamped.stamp, value: stamped.value, tag: stamped.tag, id: dot };
     }
     return latest;
   }
@@ -140,11 +145,12 @@ export class ClearableMVRegister extends Clearable<ValuesChange> {
 }
 
 function stampedOf(held: Value): Stamped | undefined {
-  if (!isList(held) || held.length !== 3) return undefined;
-  const [wallMs, logical, value] = held;
+  if (!isList(held) || held.length > 4) return undefined;
+  const [wallMs, logical, value, tag] = held;
+  if (tag !== undefined && typeof tag !== 'string') return undefined;
   if (typeof wallMs !== 'number' || typeof logical !== 'number' || value === undefined) return undefined;
   const stamp = { wallMs, logical };
-  return isHybridTime(stamp) ? { stamp, value } : undefined;
+  return isHybridTime(stamp) ? { stamp, value, tag } : undefined;
 }
 
 function aloneOf(held: Value): readonly [Value] | undefined {
@@ -157,15 +163,18 @@ function isList(value: Value): value is readonly Value[] {
 }
 
 /**
- * Refuses bytes of what such a register never holds: anything but nothing, or a stamp and a value. It checks
- * the bytes, since the validation pass builds no value.
+ * Refuses bytes of what such a register never holds: anything but nothing, or a stamp, a value and perhaps
+ * a tag. It checks the bytes, since the validation pass builds no value.
  */
 export function checkStamped(reader: Reader): void {
   if (reader.peek() === 0) return;
   const [length, wallMs, logical] = [readArrayHead(reader), readValue(reader), readValue(reader)];
   const isStamp =
     typeof wallMs === 'number' && typeof logical === 'number' && isHybridTime({ wallMs, logical });
-  if (length !== 3 || !isStamp) reader.fail('malformed value');
+  if (!isStamp || (length !== 3 && length !== 4)) reader.fail('malformed value');
+  if (length === 3) return;
+  readValue(reader, 1);
+  if (typeof readValue(reader) !== 'string') reader.fail('malformed value');
 }
 
 /** The same for a register of many values, which stand alone. */

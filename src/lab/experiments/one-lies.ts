@@ -178,5 +178,5 @@ export const story: Story = {
         knots.some(({ device, kind, about }) => device === cleo && kind === 'suspects' && about === dov),
     },
   ],
-  hash: '28acf7c59b8d6e9c',
+  hash: 'de15e4c6440b60c5',
 };

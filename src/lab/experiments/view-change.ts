@@ -171,5 +171,5 @@ export const story: Story = {
       isSo: recording => endsShowing(cleo, 'confirmed')(recording) && neverShows(cleo, 'refused')(recording),
     },
   ],
-  hash: 'e00c8f9d89f28d6a',
+  hash: '895ddceecbe6ad16',
 };

@@ -97,18 +97,18 @@ export const protocol: Protocol<Call<Body>> = setup => {
               : { type: isAccepted === false ? 'refused' : 'error', message: '' },
           ),
         );
+    const steps =
+      form === 'tcc'
+        ? tccSteps(services.map(String), (to, phase, ...rest) => action(Number(to), phase)(...rest))
+        : services.map(to => ({ name: String(to), run: action(to, 'try'), undo: action(to, 'cancel') }));
     if (form === 'choreographed')
       for (const to of names.keys())
         store.relayTo(to, ({ id, body }, done) =>
           store.call(to, { id, event: body as string }, body as string, done),
         );
-    else if (device === home) {
-      const steps =
-        form === 'tcc'
-          ? tccSteps(services.map(String), (to, phase, ...rest) => action(Number(to), phase)(...rest))
-          : services.map(to => ({ name: String(to), run: action(to, 'try'), undo: action(to, 'cancel') }));
+    else if (device === home)
       orchestrate(store.transactor, { name: 'trip', steps, attempts: 2, ttlMs: leaseMs });
-    } else expireReservations(store.transactor, 'place', resourceOf(device), { ttlMs: leaseMs });
+    else expireReservations(store.transactor, 'place', resourceOf(device), { ttlMs: leaseMs });
 
     const handle = (body: Body, answer: Answer): void => {
       if ('event' in body)
@@ -128,7 +128,13 @@ export const protocol: Protocol<Call<Body>> = setup => {
     };
     const begin = (tx: StoreTransaction): void => {
       if (form !== 'choreographed') {
-        startSaga(tx, 'trip', 'trip', null);
+        startSaga(
+          tx,
+          'trip',
+          'trip',
+          null,
+          steps.map(({ name }) => name),
+        );
         return;
       }
       tx.put('status', 'running');

@@ -15,32 +15,42 @@ export type StoredMessage = {
   /** Its position among the messages of its transaction. */
   readonly index: number;
   readonly body: Value;
+  /** Its id ends with `terminator`. Missing up to version 1.5, whose waiting messages keep their ids. */
+  readonly isTerminated?: boolean;
 };
+
+/** Without it, appending digits to an id would give that of a later message. */
+const terminator = '~';
 
 export function readMessage(key: string, stored: Value): StoredMessage | DamagedRecord {
   const epochName = fieldOf(stored, 'charterId') === undefined ? 'epochId' : 'charterId';
   const damage = damageOf(key, stored, { [epochName]: 'string', index: 'number', body: 'value' });
   if (damage !== undefined) return damage;
   const message = stored as StoredMessage;
-  return { epochId: message[epochName] as string, index: message.index, body: message.body };
+  const { index, body, isTerminated = false } = message;
+  return { epochId: message[epochName] as string, index, body, isTerminated };
 }
 
 export function messageId(
   topic: string,
-  { epochId, revision, index }: StoredMessage & { readonly revision: number },
+  { epochId, revision, index, isTerminated }: StoredMessage & { readonly revision: number },
 ): string {
-  return `outbox:${epochId}/${encodeURIComponent(topic)}/${revision * transactionOpsMax + index}`;
+  return `outbox:${epochId}/${encodeURIComponent(topic)}/${revision * transactionOpsMax + index}${isTerminated === true ? terminator : ''}`;
 }
 
 export interface MessagePosition {
   readonly stream: string;
   readonly sequence: number;
-  /** The id only begins with that of a message, as in `${id}/7`. Its number says nothing about order. */
-  readonly isDerived: boolean;
 }
 
-/** Any other id is a stream of one message. */
-export function positionOf(id: string): MessagePosition {
-  const [, stream = id, sequence = 0] = /^(outbox:.+\/)(\d{1,15})$/.exec(id) ?? [];
-  return { stream, sequence: Number(sequence), isDerived: stream !== id && id.split('/').length !== 3 };
+/** Undefined for any id but that of a message, also for one that is derived from it. */
+export function positionOf(id: string): MessagePosition | undefined {
+  const [, stream, sequence] = /^(outbox:[^/]+\/[^/]+\/)(\d{1,15})~$/.exec(id) ?? [];
+  return stream === undefined ? undefined : { stream: stream + terminator, sequence: Number(sequence) };
+}
+
+/** The stream in which versions up to 1.5 may have marked `id`: they took any last number for a position. */
+export function earlierPositionOf(id: string): MessagePosition | undefined {
+  const [, stream, sequence] = /^(outbox:.+\/)(\d{1,15})$/.exec(id) ?? [];
+  return stream === undefined ? undefined : { stream, sequence: Number(sequence) };
 }

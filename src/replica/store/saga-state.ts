@@ -31,12 +31,13 @@ export interface SagaShape {
 export type SagaStatus = 'running' | 'completing' | 'completed' | 'compensating' | 'compensated' | 'failed';
 
 /** Pinned: stored by field name. */
-export interface SagaRecord extends Readonly<Record<string, Value>> {
+// oxlint-disable-next-line typescript/consistent-type-definitions -- An interface with an optional field is no `Value`.
+export type SagaRecord = {
   readonly status: SagaStatus;
   /** Unique to this saga, and the same after every restart. */
   readonly key: string;
   readonly input: Value;
-  /** The step to run, or to undo. */
+  /** The step to run, or to undo, as an index of `steps`. */
   readonly step: number;
   /** Failed attempts at it. */
   readonly failures: number;
@@ -44,8 +45,10 @@ export interface SagaRecord extends Readonly<Record<string, Value>> {
   readonly results: Readonly<Record<string, Value>>;
   /** Why it compensates, or the last error. */
   readonly error: string | null;
-  readonly failedWhile: 'completing' | 'compensating' | null;
-}
+  readonly failedWhile: 'running' | 'completing' | 'compensating' | null;
+  /** The names of its steps. Those up to `step` never change their places. Missing up to version 1.5. */
+  readonly steps?: readonly string[];
+};
 
 const sagaFields: RequiredFields = {
   status: 'string',
@@ -142,6 +145,14 @@ export function advanceWithoutResult(shape: SagaShape, saga: SagaRecord, reason:
   return hasMoreToRun ? { ...next, status: 'failed', failedWhile: 'completing' } : next;
 }
 
+/** This program does not define one of its steps. Another might be that step renamed, and must not repeat it. */
+export const withoutStep = (saga: SagaRecord, name: string): SagaRecord => ({
+  ...saga,
+  status: 'failed',
+  failedWhile: saga.status as SagaRecord['failedWhile'],
+  error: `${name}: the saga no longer has this step; define it again, and resume`,
+});
+
 /** A person has given up a saga that is running. */
 export function aborted({ steps }: SagaShape, saga: SagaRecord): SagaRecord {
   const step = steps[saga.step];
@@ -173,7 +184,7 @@ export function participantsOf({ steps }: SagaShape, saga: SagaRecord): Record<s
     if (status === 'completed' || status === 'compensated') return status;
     if ((failedWhile ?? status) === 'completing')
       return step > confirmedBy ? 'completed' : status === 'failed' ? 'failed-to-complete' : 'completing';
-    if (status === 'running' || at < step) return 'active';
+    if ((failedWhile ?? status) === 'running' || at < step) return 'active';
     return at > step ? 'compensated' : status === 'failed' ? 'failed-to-compensate' : 'compensating';
   };
   const pivotAt = steps.findIndex(({ pivot }) => pivot === true);

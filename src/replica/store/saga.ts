@@ -18,10 +18,12 @@ import {
   isStuck,
   newSaga,
   readSaga,
+  withoutStep,
   type SagaRecord,
   type SagaShape,
   type StepAnswer,
 } from './saga-state.ts';
+import { matchSteps } from './saga-steps.ts';
 import type { StoreTransaction } from './transaction.ts';
 import type { Transactor } from './transactor.ts';
 import { followRange, storedIn } from './watch.ts';
@@ -78,10 +80,16 @@ export function sagasIn(machine: Machine, name: string): Map<string, SagaRecord>
   return sagas;
 }
 
-/** Does nothing if a saga has this id. */
-export function startSaga(tx: StoreTransaction, name: string, id: string, input: Value): void {
+/** Does nothing if a saga has this id. Without `steps`, it gets those of the device that first drives it. */
+export function startSaga(
+  tx: StoreTransaction,
+  name: string,
+  id: string,
+  input: Value,
+  steps?: readonly string[],
+): void {
   if (tx.getSystem(sagaKey(name, id)) === undefined)
-    tx.putSystem(sagaKey(name, id), newSaga(tx.uniqueId(), input));
+    tx.putSystem(sagaKey(name, id), { ...newSaga(tx.uniqueId(), input), ...(steps && { steps }) });
 }
 
 /** What this device knows of a saga that has not ended. */
@@ -152,24 +160,37 @@ export function orchestrate(transactor: Transactor, plan: SagaPlan, damaged?: Re
 
 function drive(
   transactor: Transactor,
-  plan: SagaPlan,
+  defined: SagaPlan,
   open: OpenSaga,
   backOff: (open: OpenSaga) => void,
 ): Cancel {
   const { id } = open;
-  const key = sagaKey(plan.name, id);
+  const key = sagaKey(defined.name, id);
   const openIn = (machine: Machine): SagaRecord | undefined => {
-    const saga = sagaIn(machine, plan.name, id);
+    const saga = sagaIn(machine, defined.name, id);
     return saga && !hasEnded(saga) ? saga : undefined;
   };
   return runWorker(transactor.session, {
     lock: key,
-    ttlMs: plan.ttlMs,
+    ttlMs: defined.ttlMs,
     isDue: ({ machine }) => openIn(machine) !== undefined,
     perform({ machine }, lock, done) {
-      const [saga, bytes] = [openIn(machine), machine.get(key)?.value];
-      if (saga === undefined) {
+      const [stored, bytes] = [openIn(machine), machine.get(key)?.value];
+      if (stored === undefined) {
         done(true);
+        return;
+      }
+      const { saga, plan, gone } = matchSteps(defined, stored);
+      // A step's place must be stored before it runs, since its key has it.
+      const isPlaced = stored.steps?.[saga.step] === saga.steps?.[saga.step];
+      if (gone !== undefined || !isPlaced) {
+        // Names that were inferred from steps that do not fit must not be stored.
+        const next = gone === undefined ? saga : withoutStep(stored, gone);
+        transactor.transact(
+          tx => tx.putSystem(key, next),
+          { isolation: 'read-committed', lock, threw: () => backOff(open) },
+          ({ ok }) => (ok ? done(true) : lock.isHeld && backOff(open)),
+        );
         return;
       }
       // Under the lock, only an abort changes the record, and that checks whether it was overwritten.
@@ -224,38 +245,39 @@ export function tccSteps(
   participants: readonly string[],
   call: (participant: string, phase: BarrierPhase, ...rest: Parameters<StepAction>) => void,
 ): SagaPlan['steps'] {
+  /** Those with which this saga began, who may be fewer. */
+  const participantsOf = ({ saga: { steps } }: StepCall): readonly string[] =>
+    steps?.slice(0, steps.length / 2) ?? participants;
   const action =
-    (participant: string, at: number, phase: BarrierPhase): StepAction =>
-    (step, done) =>
-      call(participant, phase, { ...step, key: `${step.saga.key}/${at}` }, done);
+    (participant: string, phase: BarrierPhase): StepAction =>
+    (step, done) => {
+      const key = `${step.saga.key}/${participantsOf(step).indexOf(participant)}`;
+      call(participant, phase, { ...step, key }, done);
+    };
   /** Once one is confirmed there is no way back, but those after a refused confirm need not stay reserved. */
   const confirm =
-    (participant: string, at: number): StepAction =>
+    (participant: string): StepAction =>
     (step, done) =>
-      action(
-        participant,
-        at,
-        'confirm',
-      )(step, answer => {
+      action(participant, 'confirm')(step, answer => {
+        const all = participantsOf(step);
+        const at = all.indexOf(participant);
         const cancelFrom = (last: number): void => {
           if (last === at) done(answer);
           else
-            action(
-              String(participants[last]),
-              last,
-              'cancel',
-            )(step, cancelled => (cancelled.type === 'error' ? done(cancelled) : cancelFrom(last - 1)));
+            action(String(all[last]), 'cancel')(step, cancelled =>
+              cancelled.type === 'error' ? done(cancelled) : cancelFrom(last - 1),
+            );
         };
-        cancelFrom(answer.type === 'refused' && at > 0 ? participants.length - 1 : at);
+        cancelFrom(answer.type === 'refused' && at > 0 ? all.length - 1 : at);
       });
   return [
     ...participants.map((name, at) => ({
       name,
       confirmedBy: participants.length + at,
-      run: action(name, at, 'try'),
-      undo: action(name, at, 'cancel'),
+      run: action(name, 'try'),
+      undo: action(name, 'cancel'),
       pivot: at === participants.length - 1,
     })),
-    ...participants.map((name, at) => ({ name: `confirm ${name}`, run: confirm(name, at) })),
+    ...participants.map(name => ({ name: `confirm ${name}`, run: confirm(name) })),
   ];
 }

@@ -1,4 +1,5 @@
 /** What a program's function sees of a transaction. */
+import { checkArgumentCount } from '../../base/arguments.ts';
 import { assert } from '../../base/assert.ts';
 import type { Random } from '../../base/ports.ts';
 import type { ClientTransaction } from '../../consensus/machine/client-transaction.ts';
@@ -20,13 +21,46 @@ import {
   encodeStored,
   systemPrefix,
 } from './keys.ts';
-import { positionOf, type MessagePosition, type StoredMessage } from './message-id.ts';
+import { earlierPositionOf, positionOf, type StoredMessage } from './message-id.ts';
 
-/** What publishing a message or starting a saga needs. */
+/** What publishing a message, starting a saga or undoing its step needs. */
 interface Origin {
   readonly epochId: string;
   readonly random: Random;
+  /** The undo that is under way for the step from whose key `id` is made. */
+  readonly undoOf?: ((id: string) => UndoAttempt | undefined) | undefined;
+  readonly caller?: StepCaller | undefined;
 }
+
+/** The call of a saga's step that has begun a transaction. */
+export interface StepCaller {
+  readonly key: string;
+  /** Undefined in its `run`. */
+  readonly undo: UndoAttempt | undefined;
+}
+
+/** A call of a saga step's `undo`. */
+export interface UndoAttempt {
+  readonly key: string;
+  readonly onceKey: string;
+  /** It has given `once` an id that its `run` does not use. */
+  hasOwnId: boolean;
+}
+
+/**
+ * `once` would have skipped an undo because its `run` has used the id. No retry can help.
+ * @internal
+ */
+export class UndoWithoutOwnId extends TypeError {
+  constructor() {
+    super(
+      'an undo gave tx.once() only the id of its run; write tx.once(onceKey) && !tx.once(key), which is true if the run had its effect',
+    );
+  }
+}
+
+/** Stored for an id that is made from a step's key, if the undo has used it first. */
+const undoMark = 1;
 
 /** The reads and buffered writes of one attempt at a transaction. */
 export class StoreTransaction {
@@ -34,6 +68,7 @@ export class StoreTransaction {
   #open: ClientTransaction | undefined;
   #writes = 0;
   #published = 0;
+  #askedForRunOf: UndoAttempt | undefined;
 
   private constructor(transaction: ClientTransaction, origin: Origin | undefined) {
     this.#open = transaction;
@@ -54,6 +89,7 @@ export class StoreTransaction {
         (value as PromiseLike<unknown>).then(undefined, () => undefined);
         throw new TypeError('the function of a transaction must be synchronous; it returned a promise');
       }
+      if (tx.#askedForRunOf?.hasOwnId === false) throw new UndoWithoutOwnId();
       return value;
     } finally {
       tx.#open = undefined;
@@ -71,16 +107,20 @@ export class StoreTransaction {
 
   /** `T` is not checked at run time. */
   get<T = Value>(key: string): NoInfer<T> | undefined {
+    checkArgumentCount('tx.get(key)', arguments, 1);
     return decodeStored(this.#transaction.get(appKey(key))) as T | undefined;
   }
   /** The entries whose keys begin with `prefix`, ascending by key. */
   list<T = Value>(prefix = ''): Map<string, NoInfer<T>> {
+    checkArgumentCount('tx.list(prefix)', arguments, 1);
     return appEntries(this.#transaction.range(appRange(prefix))) as Map<string, T>;
   }
   put<T = Value>(key: string, value: Storable<T>): void {
+    checkArgumentCount('tx.put(key, value)', arguments, 2);
     this.#write(appKey(key), encodeStored(value));
   }
   delete(key: string): void {
+    checkArgumentCount('tx.delete(key)', arguments, 1);
     this.#write(appKey(key), undefined);
   }
   #write(key: string, bytes: Uint8Array | undefined): void {
@@ -90,9 +130,10 @@ export class StoreTransaction {
 
   /** Puts a message into the outbox of `topic`, if and only if the transaction commits. */
   publish<T = Value>(topic: string, body: Storable<T>): void {
+    checkArgumentCount('tx.publish(topic, body)', arguments, 2);
     const key = systemPrefix('outbox', checkedId(topic, 'a topic')) + this.uniqueId();
     const { epochId } = this.#requiredOrigin;
-    const message: StoredMessage = { epochId, index: this.#published, body };
+    const message: StoredMessage = { epochId, index: this.#published, body, isTerminated: true };
     this.putSystem(key, message);
     this.#published++;
   }
@@ -101,23 +142,37 @@ export class StoreTransaction {
    * of an outbox's messages must come in their order, and then take no room one by one.
    */
   once(id: string): boolean {
+    checkArgumentCount('tx.once(id)', arguments, 1);
     const position = positionOf(checkedName(id, 'an id'));
-    return position.isDerived
-      ? this.#onceDerived(id, position)
-      : this.#raiseMark(position.stream, position.sequence);
+    if (position !== undefined) return this.#raiseMark(position.stream, position.sequence);
+    if (this.#wasMarkedEarlier(id)) return false;
+    const undo = this.#origin?.undoOf?.(id);
+    return undo === undefined ? this.#onceAlone(id) : this.#onceInUndo(id, undo);
   }
-  /**
-   * Earlier versions keep one high-water mark for ids that differ only in their last number. What
-   * they have marked stays seen. We raise that mark for them too, as a string, which they read alike.
-   */
-  #onceDerived(id: string, { stream, sequence }: MessagePosition): boolean {
-    const [sharedKey, floorKey] = [`store/once/${stream}`, `store/once-floor/${stream}`];
-    const shared = this.#getGuarded(sharedKey);
-    const floor = typeof shared === 'number' ? shared : Number(this.getSystem(floorKey) ?? -1);
-    if (sequence <= floor || !this.#raiseMark(id, 0)) return false;
-    if (typeof shared === 'number') this.putSystem(floorKey, floor);
-    if (sequence > Number(shared ?? -1)) this.putSystem(sharedKey, String(sequence));
-    return true;
+  /** The mark of an id that a step's run has used is that step's key, so that its undo can tell. */
+  #onceAlone(id: string): boolean {
+    const { key, undo } = this.#origin?.caller ?? {};
+    const mark = this.#getGuarded(`store/once/${id}`);
+    if (undo !== undefined && mark === key) this.#askedForRunOf = undo;
+    else if (undo !== undefined) undo.hasOwnId = true;
+    if (mark === undefined) this.putSystem(`store/once/${id}`, undo === undefined ? (key ?? 0) : 0);
+    return mark === undefined;
+  }
+  /** What the high-water marks of earlier versions cover stays seen. They are never raised again. */
+  #wasMarkedEarlier(id: string): boolean {
+    const position = earlierPositionOf(id);
+    if (position === undefined) return false;
+    const mark = this.#getGuarded(`store/once/${position.stream}`);
+    const floor = typeof mark === 'number' ? mark : this.getSystem(`store/once-floor/${position.stream}`);
+    return position.sequence <= Number(floor ?? -1);
+  }
+  /** An undo may ask for its run's id to learn whether that ran, but needs an id of its own as well. */
+  #onceInUndo(id: string, undo: UndoAttempt): boolean {
+    const mark = this.#getGuarded(`store/once/${id}`);
+    const isOwn = id.includes(undo.onceKey) || mark === undoMark || (mark === undefined && id !== undo.key);
+    if (isOwn) undo.hasOwnId = true;
+    else this.#askedForRunOf = undo;
+    return mark === undefined && this.#raiseMark(id, isOwn ? undoMark : 0);
   }
   #raiseMark(stream: string, sequence: number): boolean {
     const key = `store/once/${stream}`;

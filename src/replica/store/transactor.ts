@@ -12,7 +12,7 @@ import { headPrefix } from './keys.ts';
 import type { LockLease } from './lock.ts';
 import { failed, succeeded, type Cancel, type Done, type StoreOutcome } from './outcome.ts';
 import type { Freshness, StorePosition, StoreSession } from './session.ts';
-import { StoreTransaction } from './transaction.ts';
+import { StoreTransaction, type StepCaller, type UndoAttempt } from './transaction.ts';
 import { Turns } from './turns.ts';
 
 export interface TransactConfig {
@@ -24,6 +24,9 @@ export interface TransactConfig {
   readonly lock?: LockLease | undefined;
   /** Receives what the function throws, in place of an outcome. By default it is thrown on. */
   readonly threw?: (error: unknown) => void;
+  /** The undo that is under way for the step from whose key `id` is made. */
+  readonly undoOf?: (id: string) => UndoAttempt | undefined;
+  readonly caller?: StepCaller | undefined;
 }
 
 const attemptsDefault = 10;
@@ -107,7 +110,12 @@ export class Transactor {
     const transaction = new ClientTransaction(machine, job.isolation ?? 'serializable');
     let value: unknown;
     try {
-      value = StoreTransaction.run(transaction, job.run, { epochId, random: this.#random });
+      value = StoreTransaction.run(transaction, job.run, {
+        epochId,
+        random: this.#random,
+        undoOf: job.undoOf,
+        caller: job.caller,
+      });
     } catch (error) {
       this.#jobs.delete(job);
       if (job.threw === undefined) throw error;

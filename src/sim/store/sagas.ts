@@ -112,7 +112,11 @@ function runTrips(plan: Plan, kind: 'saga' | 'tcc', trace?: (line: string) => vo
     });
     for (const space of kind === 'tcc' ? [boat, cabin] : [])
       expireReservations(process.in(space), 'places', resourceIn(space), { ttlMs: leaseMs });
-    trips.start(device, (tx, trip) => startSaga(tx, 'trip', String(trip), trip));
+    // Every other record lacks its steps' names, as those of earlier versions do.
+    const names = stepsOn(device).map(({ name }) => name);
+    trips.start(device, (tx, trip) =>
+      startSaga(tx, 'trip', String(trip), trip, trip % 2 === 0 ? names : undefined),
+    );
   });
   const trips = new Trips(world);
   const counts = Object.assign(trips.counts, { completed: 0, compensated: 0, failed: 0, expired: 0 });

@@ -6,6 +6,9 @@ import { openWorkspace, type Workspace } from '../../workspace/workspace.ts';
 import { VirtualDevice } from './device.ts';
 import { VirtualWorld } from './world.ts';
 
+/** The story keeps the link itself. */
+const noDirectory = { read: () => Promise.resolve({}), update: () => Promise.resolve() };
+
 export interface Program {
   readonly space: Space;
   readonly workspace: Workspace;
@@ -36,7 +39,7 @@ export function withPrograms<Result>(
       );
       return runtime;
     };
-    const space = await Space.open(openRuntime, { store: true });
+    const space = await Space.open(openRuntime, { store: true }, noDirectory);
     device.runtime = space.internals.runtime;
     link ??= space.link;
     return { space, workspace: await openWorkspace(space) };

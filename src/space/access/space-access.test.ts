@@ -49,7 +49,7 @@ class Program {
   async open(): Promise<void> {
     await (this.space as Space | undefined)?.close();
     const { link } = this;
-    this.space = await openSpace({ folder: join(folder, this.name), signaling, ...(link && { link }) });
+    this.space = await openSpace({ folder: join(folder, this.name), signaling, link, autoReopen: false });
     open.add(this.space);
   }
   async follows(): Promise<void> {

@@ -5,6 +5,7 @@
 import { compareOpIds, opKey, type OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
+import { registerKind } from '../../crdt/document/kinds.ts';
 import { pathOf, type ContainerId, type EditEntry } from '../../crdt/document/messages.ts';
 import { List } from '../../crdt/list/list.ts';
 import type { ListOp } from '../../crdt/list/messages.ts';
@@ -18,6 +19,8 @@ import { Text } from '../../crdt/text/text.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
+import { cellOf } from '../values/cells.ts';
+import { remainingValue } from '../values/slots.ts';
 import { blankYjs } from './blank-yjs.ts';
 import { isSame, isShown } from './contents.ts';
 import { documentChange, textChange, type Change } from './operations.ts';
@@ -79,10 +82,21 @@ export class Blanker {
     return documentChange(change.carried, { ...change.batch, entries });
   }
 
+  #find({ parent, key, kind }: ContainerId): Container | undefined {
+    return parent === undefined ? this.#document.containers : this.#find(parent)?.child(key, kind);
+  }
   #leafOf(id: ContainerId): unknown {
-    const find = ({ parent, key, kind }: ContainerId): Container | undefined =>
-      parent === undefined ? this.#document.containers : find(parent)?.child(key, kind);
-    return find(id)?.leaf(this.#document.context);
+    return this.#find(id)?.leaf(this.#document.context);
+  }
+
+  /** A stored object loses the fields that were overwritten one by one. */
+  #registerOp(id: ContainerId, op: MVSetOp): MVSetOp {
+    const register = this.#find(id);
+    const cell = id.kind === registerKind.code ? cellOf(register) : undefined;
+    const held = op.value as readonly Value[] | null;
+    if (register === undefined || cell === undefined || held === null || !isSame(held[2], cell.value))
+      return op;
+    return { ...op, value: held.with(2, remainingValue(register) ?? null) };
   }
 
   #ops({ container, ops }: EditEntry): EditEntry['ops'] {
@@ -99,7 +113,7 @@ export class Blanker {
     if (leaf instanceof ClearableRegister || leaf instanceof ClearableMVRegister)
       return (ops as readonly MVSetOp[]).map(op =>
         leaf.register.siblings.siblingOf(op.id.replicaId)?.dot.counter === op.id.counter
-          ? op
+          ? this.#registerOp(container, op)
           : { ...op, value: null },
       );
     // A hash of each earlier state of a note would give its text away, a few keystrokes at a time.

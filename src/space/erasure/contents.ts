@@ -1,6 +1,7 @@
 /** Reads the current contents of documents, to check that an erasure preserves them. */
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
+import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
 import { List } from '../../crdt/list/list.ts';
@@ -10,6 +11,7 @@ import { Text } from '../../crdt/text/text.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
+import { remainingValue } from '../values/slots.ts';
 
 export const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && valueKey(a) === valueKey(b));
@@ -27,20 +29,22 @@ export const treesOf = (document: Document): [name: string, tree: DocumentTree][
     .filter(key => document.root.kinds(key).includes('tree'))
     .map(key => [key, document.tree(key)]);
 
-function shownBy(leaf: unknown): unknown {
+function shownBy(leaf: unknown, container?: Container): unknown {
   if (leaf instanceof Text)
     return leaf.spans().map(({ from, to, marks }) => [leaf.slice(from, to), ...marks]);
   if (leaf instanceof List) return leaf.toArray();
   if (leaf instanceof ORSet || leaf instanceof ClearableMVRegister) return leaf.values();
   if (leaf instanceof Tree) return [...leaf.walk('root')].map(({ id, depth }) => [depth, ...leaf.values(id)]);
-  return leaf instanceof ClearableRegister ? leaf.value : undefined;
+  return leaf instanceof ClearableRegister && container !== undefined ? remainingValue(container) : undefined;
 }
 
 /** The values that blanking could damage, as JSON. Bytes count by their length, since Yjs updates do change. */
 export function contentsOf(documents: Pick<Documents, 'document' | 'text'>, id: DocumentId): string {
   const { containers, context } = documents.document(id);
-  const leaves = [...containers.presentLeaves()].map(({ container }) => container.leaf(context));
-  return JSON.stringify([documents.text(id), ...leaves].map(shownBy), (_, value: unknown) =>
+  const leaves = [...containers.presentLeaves()].map(({ container }) =>
+    shownBy(container.leaf(context), container),
+  );
+  return JSON.stringify([shownBy(documents.text(id)), ...leaves], (_, value: unknown) =>
     value instanceof Uint8Array ? value.length : value,
   );
 }

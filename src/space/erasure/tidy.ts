@@ -17,8 +17,11 @@ import type { Value } from '../../crdt/value.ts';
 import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { fileListIdOf } from '../files/list-id.ts';
+import { cellOf, writeCell } from '../values/cells.ts';
+import { storedKeyOf } from '../values/slots.ts';
 import { contentsOf, isSame, treesOf } from './contents.ts';
 import { tidyCollections } from './tidy-collections.ts';
+import { emptyMap, tidyGenerations } from './tidy-generations.ts';
 import { tidyGuests } from './tidy-guests.ts';
 
 /** `lock`: the kind of `noticeEntryIds`. The first page has no stored kind. */
@@ -82,16 +85,10 @@ export function tidy(editor: Editor, spaceId: SpaceId): void {
   tidyGuests(editor, catalogueId);
   for (const id of [...documents.documentIds()]) {
     tidyCollections(editor, id);
+    tidyGenerations(editor, id, documents.document(id).containers);
     tidyValues(editor, id, documents.document(id).containers);
   }
   tidyPictures(editor);
-}
-
-function emptyMap(editor: Editor, id: DocumentId, map: DocumentMap): void {
-  for (const key of map.keys()) {
-    if (map.kinds(key).includes('map')) emptyMap(editor, id, map.map(key));
-    editor.transact(id, () => void map.delete(key));
-  }
 }
 
 function emptyDocument(editor: Editor, id: DocumentId): void {
@@ -161,11 +158,18 @@ function tidyValues(editor: Editor, id: DocumentId, container: Container): void 
     pathOf(inner.id)
       .slice(0, -1)
       .reduce((map, name) => map.map(name), root);
-  if (leaf instanceof ClearableRegister) {
-    const { value } = leaf;
-    const isLoser = (held: Value): boolean => held !== null && !isSame((held as readonly Value[])[2], value);
-    if (value !== undefined && leaf.register.values().some(isLoser))
-      editor.transact(id, () => void mapAround(container).set(container.id.key, value));
+  const cell = leaf instanceof ClearableRegister ? cellOf(container) : undefined;
+  if (leaf instanceof ClearableRegister && cell !== undefined) {
+    const { key } = container.id;
+    const isLoser = (held: Value): boolean =>
+      held !== null && !isSame((held as readonly Value[])[2], cell.value);
+    if (leaf.register.values().some(isLoser))
+      editor.transact(id, document => {
+        const map = mapAround(container);
+        // The app's values stay untagged. A program's must keep the generation that has its edits.
+        if (cell.type === 'shared' && !map.has(storedKeyOf(key, cell.generation))) map.set(key, cell.value);
+        else writeCell(document, container, cell);
+      });
   }
   if (!(leaf instanceof Tree)) return;
   let outermost = container;

@@ -30,11 +30,11 @@ export interface NamedFileList extends FileList {
   readonly files: ReadonlyMap<FileId, FileEntry>;
 }
 
-const nameLengthMax = 200;
+export const fileNameLengthMax = 200;
 
 /** One line without a path. A long name keeps its end, where the extension is. */
 export function cleanFileName(name: string): string {
-  return shorten(plainLine(name).replace(/[/\\]/g, '_'), nameLengthMax, 20) || 'file';
+  return shorten(plainLine(name).replace(/[/\\]/g, '_'), fileNameLengthMax, 20) || 'file';
 }
 const cleanType = (type: string): string =>
   /^[\w.+-]{1,64}\/[\w.+-]{1,128}/.exec(type)?.[0].toLowerCase() ?? '';

@@ -1,11 +1,11 @@
 /** `space.files`: files of any kind, stored on several devices. See docs/library-files.md. */
+import { checkKnown, checkLength } from '../../base/arguments.ts';
 import { fileBytesMax } from '../../services/files/layout.ts';
 import type { FilePolicy } from '../../services/files/placement.ts';
 import { fileIdIn } from './address.ts';
-import { warnOfUnknown } from '../warnings.ts';
 import { FileFailure } from './failure.ts';
 import { FileDriver, type FileHost } from './file-driver.ts';
-import { isCopies, isSafe, type FileEntry } from './file-list.ts';
+import { fileNameLengthMax, isCopies, isSafe, type FileEntry } from './file-list.ts';
 import { edit, SpaceFile, type FileOptions } from './space-file.ts';
 
 /** The options of `files.add`. */
@@ -36,7 +36,8 @@ export class Files {
   async add(content: Blob, options: AddOptions = {}): Promise<SpaceFile> {
     if (!(content instanceof Blob))
       throw new TypeError('files.add() takes a Blob or a File; wrap bytes in new Blob([bytes])');
-    warnOfUnknown('files.add()', options, ['name', 'onProgress', 'signal']);
+    checkKnown('files.add()', options, ['name', 'onProgress', 'signal']);
+    if (options.name !== undefined) checkLength('the name of a file', options.name, fileNameLengthMax);
     const driver = this.driver;
     const { size } = content;
     // Throws on a reader.
@@ -53,7 +54,9 @@ export class Files {
     return entry && this.#fileOf(entry);
   }
   /** Newest first. With `deleted`, those that can still be restored instead. */
-  list({ deleted = false }: { readonly deleted?: boolean } = {}): SpaceFile[] {
+  list(options: { readonly deleted?: boolean } = {}): SpaceFile[] {
+    checkKnown('files.list()', options, ['deleted']);
+    const { deleted = false } = options;
     return [...this.driver.list.files.values()]
       .sort((a, b) => b.addedMs - a.addedMs || (a.id < b.id ? -1 : 1))
       .map(entry => this.#fileOf(entry))
@@ -69,7 +72,9 @@ export class Files {
   get policy(): FilePolicy {
     return this.driver.list.policy;
   }
-  setPolicy({ copies, safe }: Partial<FilePolicy>): void {
+  setPolicy(policy: Partial<FilePolicy>): void {
+    checkKnown('files.setPolicy()', policy, ['copies', 'safe']);
+    const { copies, safe } = policy;
     if (copies !== undefined && !isCopies(copies))
       throw new RangeError(`copies is 2, 3 or 'all'; got ${String(copies)}`);
     if (safe !== undefined && !isSafe(safe))

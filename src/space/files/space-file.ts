@@ -1,4 +1,5 @@
 /** One file of a space: where its copies are, and what can be done with it. */
+import { checkKnown, signalOf } from '../../base/arguments.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import { standardLayout } from '../../services/files/layout.ts';
 import { activeDevices, claimDaysMax, copiesForSafety, copiesWanted } from '../../services/files/policy.ts';
@@ -176,13 +177,15 @@ export class SpaceFile {
    * stays until `freeUpSpace()`. Aborting stops the wait, and `cancel()` the transfer.
    */
   async blob(options: FileOptions = {}): Promise<Blob> {
+    checkKnown('file.blob()', options, ['signal']);
     const driver = this.#driver;
     const running = await driver.start();
     return running.transfers.read(driver, running, this, options);
   }
 
   /** Resolves once `copies` devices have promised to store the file; by default, once it is safe. */
-  async kept(copies?: number, { signal }: FileOptions = {}): Promise<void> {
+  async kept(copies?: number, options: FileOptions = {}): Promise<void> {
+    const signal = signalOf('file.kept()', options);
     if (copies !== undefined && !(Number.isInteger(copies) && copies >= 1))
       throw new RangeError(`kept() takes a whole number of copies from 1 on; got ${String(copies)}`);
     await this.#driver.until(() => {

@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import type { SpaceId } from '../../base/ids.ts';
 import { OpenFailure } from '../open-failure.ts';
 import { unlessMissing, writeDurably } from './durable-files.ts';
+import { FolderDirectory } from './folder-directory.ts';
 import { LevelStore, StoreBusy } from './level-store.ts';
 
 const markOf = (dataDir: string, spaceId: SpaceId): string => join(dataDir, 'removed', spaceId);
@@ -42,4 +43,6 @@ export async function deleteInFolder(dataDir: string, spaceId: SpaceId): Promise
     join(dataDir, 'keyrings', `${spaceId}.json`),
   ];
   for (const path of paths) await rm(path, { recursive: true, force: true });
+  // Last, so that a deletion which is interrupted leaves nothing that cannot be listed.
+  await new FolderDirectory(dataDir).forget(spaceId);
 }

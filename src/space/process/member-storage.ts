@@ -9,9 +9,11 @@ import { deserialize } from 'node:v8';
 import { utf8 } from '../../base/bytes.ts';
 import type { MemberStorage } from '../../storage/member-storage.ts';
 import { openRecord, checksumRecord } from '../../storage/records.ts';
+import { ignoreExpected } from '../runtime/failures.ts';
 import { syncFolder, unlessMissing, writeDurably } from './durable-files.ts';
 import { verifyLevelFiles } from './level-checksums.ts';
 import type { LevelStore } from './level-store.ts';
+import { noteOrigin, originOf } from './original.ts';
 
 const witnessName = 'COMMITS';
 /** Everything but the checksummed rows, whose keys begin with `g`. */
@@ -20,8 +22,12 @@ const legacyRanges = [
   { gte: utf8('h'), lt: utf8('z') },
 ];
 
-/** Undefined if it is open elsewhere. */
-export async function openMemberStorage(dataDir: string, name: string): Promise<MemberStorage | undefined> {
+/** Undefined if it is open elsewhere. Rejects for a copy, which has forgotten later votes, unless it was `moved`. */
+export async function openMemberStorage(
+  dataDir: string,
+  name: string,
+  moved = false,
+): Promise<MemberStorage | undefined> {
   const { LevelStore, StoreBusy } = await import('./level-store.ts');
   const folder = join(dataDir, 'clusters', name);
   if (!existsSync(join(folder, witnessName))) await verifyLevelFiles(folder);
@@ -31,6 +37,12 @@ export async function openMemberStorage(dataDir: string, name: string): Promise<
   });
   if (store === undefined) return undefined;
   try {
+    if (!moved && (await originOf(folder)) === 'copy')
+      throw new Error(
+        `${folder} is a copy, and may lack what this member has promised since. Replace the member; or pass moved: true if it was moved here and its original never runs again`,
+      );
+    // A new marker at each start and end also tells a backup that was written over these very files.
+    await noteOrigin(folder);
     for (const parent of [dirname(folder), dataDir]) await syncFolder(parent);
     const witness = await openWitness(join(folder, witnessName));
     return {
@@ -38,7 +50,12 @@ export async function openMemberStorage(dataDir: string, name: string): Promise<
       store,
       witness,
       legacy: legacyRowsOf(store),
-      close: () => witness.close().finally(() => store.closed()),
+      close: () =>
+        witness
+          .close()
+          // A full disk must not keep it from closing, and the next start makes up for it.
+          .then(() => noteOrigin(folder).catch(ignoreExpected))
+          .finally(() => store.closed()),
     };
   } catch (error) {
     await store.closed();

@@ -11,12 +11,13 @@
  * This does not work if a disk was copied as a whole, below its files, or if the system has no such time.
  * Then the two notice when they connect (AGREE18).
  */
-import { open, readFile, rm, stat } from 'node:fs/promises';
+import { open, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { nonceBytes } from '../../replica/raft-group/epoch-record.ts';
 import { renewMemberState } from '../../replica/raft-group/rows.ts';
 import type { StoredSpace } from '../../storage/store.ts';
+import { unlessMissing, writeDurably } from './durable-files.ts';
 import type { LevelStore } from './level-store.ts';
 
 /** In the store's folder, where LevelDB leaves foreign names alone. */
@@ -85,6 +86,24 @@ export async function loadOwn(
       throw new Error(`this copy cannot be made a member of its own: the disk is ${result.reason}`);
     stored = await store.resume();
   }
+  if (isCopy || moved) await markClusterMembers(folder, moved);
   if (found !== 'original') await noteOrigin(folder);
   return { stored, isCopy, isOriginal };
+}
+
+/**
+ * The space's own marker is about to be renewed, so it passes on what it knows to the folders of the space's cluster
+ * members. Those of versions up to 1.5 have no marker.
+ */
+async function markClusterMembers(spaceFolder: string, moved: boolean): Promise<void> {
+  const clusters = join(dirname(dirname(spaceFolder)), 'clusters');
+  for (const name of (await readdir(clusters).catch(unlessMissing)) ?? []) {
+    if (!name.startsWith(`${basename(spaceFolder)}-`)) continue;
+    const folder = join(clusters, name);
+    const note = join(folder, noteName);
+    if (moved) await noteOrigin(folder);
+    // No file was made at the time -1.
+    else if ((await originOf(folder)) === 'unknown')
+      await writeDurably(note, `${note}.new`, `-1 ${hostname()}\n`);
+  }
 }

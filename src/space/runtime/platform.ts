@@ -92,6 +92,10 @@ export interface Disk extends Pick<Store, 'load' | 'resume' | 'scrub'> {
   /** Calls `replaced` before a batch leaves, if another tab has stored a key other than `secret`. */
   guardKey?(secret: string | undefined, replaced: () => void): void;
   readonly shared?: SharedDisk;
+  /** For a page that may come back. `cleanEnd`: as for `close`. `isIdle`: other tabs may have its tab index. */
+  suspend?(cleanEnd: BatchId | undefined, isIdle: boolean): void;
+  /** Ends `suspend`. `tabIndex` may be another afterwards. */
+  restore?(): Promise<void>;
   /** `cleanEnd`: the last batch of our log, if the next opening need not ask peers about it. */
   close(cleanEnd: BatchId | undefined): Promise<void>;
 }
@@ -149,8 +153,18 @@ export interface Scheduler {
   readonly turns?: { soon(task: () => void): void; now(): void } | undefined;
 }
 
-/** `unload`: the page goes away, and nothing asynchronous will finish. */
-export type HostEvent = 'connectivity' | 'visibility' | 'freeze' | 'keyring' | 'unload';
+/**
+ * `unload`: the page goes away, and nothing asynchronous will finish. `suspend`: the same, but the browser's
+ * back/forward cache may bring it back with `restore`.
+ */
+export type HostEvent =
+  | 'connectivity'
+  | 'visibility'
+  | 'freeze'
+  | 'keyring'
+  | 'unload'
+  | 'suspend'
+  | 'restore';
 
 /** The tab or process. */
 export interface Host {

@@ -12,7 +12,9 @@ export type ReopenReason =
   /** The disk moves to a new generation first (src/space/erasure). */
   | 'history-erased'
   /** Peers linked to a copy of this device instead, and dial only a new session. */
-  | 'copy-gone';
+  | 'copy-gone'
+  /** The page was in the back/forward cache, and another may have continued its log meanwhile. */
+  | 'page-restored';
 
 /** A part of an open space that follows its lifecycle. Services are called in the order of `use`. */
 export interface Service {

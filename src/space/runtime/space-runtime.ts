@@ -80,6 +80,10 @@ export class SpaceRuntime {
   #state: RuntimeState = 'opening';
   #profile: Profile;
   #isSwitchedOn = true;
+  /** While the page is in the back/forward cache. `released`: it has given up its tab index, too. */
+  #suspension: 'offline' | 'released' | undefined;
+  /** Settles once a restored page has a tab index again. */
+  #restoring: Promise<void> | undefined;
   #isProtected = false;
   #mustReopen = false;
   /** The disk had nothing of other devices, and no replica since has had a long log. */
@@ -236,9 +240,10 @@ export class SpaceRuntime {
     if (this.#state !== 'opening') this.driver.setProtected(isProtected);
   }
   /** The network switch. The host may be offline all the same, and then only its own tabs are linked. */
-  setOnline(isOn: boolean): void {
-    this.#isSwitchedOn = isOn;
+  setOnline(isSwitchedOn: boolean): void {
+    this.#isSwitchedOn = isSwitchedOn;
     if (this.#state === 'opening' || this.#state === 'closed') return;
+    const isOn = isSwitchedOn && this.#suspension === undefined;
     const online = isOn && this.platform.host.isOnline();
     const { mesh, hasLocalLinks = false } = this.platform.network;
     mesh.setLocal(isOn && hasLocalLinks);
@@ -302,6 +307,7 @@ export class SpaceRuntime {
   }
 
   #tick(): void {
+    if (this.#suspension === 'released') return;
     this.driver.tick();
     for (const service of this.#services) service.tick?.();
   }
@@ -318,6 +324,40 @@ export class SpaceRuntime {
     if (event === 'visibility') this.driver.setAway(!this.platform.host.isVisible());
     for (const service of this.#services) service.onHostEvent?.(event);
     if (event === 'unload') void this.stop();
+    if (event === 'suspend') this.#suspend();
+    if (event === 'restore') this.#restore();
+  }
+
+  /**
+   * A browser caches no page that holds a lock or a connection, and the next page may need this tab index. A
+   * replica that still has to write keeps it, as a frozen tab does.
+   */
+  #suspend(): void {
+    const { driver, platform, replica } = this;
+    const isIdle =
+      this.#state === 'running' && !this.#mustReopen && this.#closing === undefined && driver.isAtRest;
+    this.#suspension = isIdle ? 'released' : (this.#suspension ?? 'offline');
+    if (isIdle) {
+      this.#state = 'rekeying';
+      for (const service of this.#services) service.detach?.();
+      this.#jobs.cancel();
+      this.#jobs = new Jobs(platform);
+      this.#disconnect();
+    }
+    this.setOnline(this.#isSwitchedOn);
+    platform.disk.suspend?.(this.#isTailInDoubt ? undefined : replica.ownEnd, isIdle);
+  }
+  #restore(): void {
+    const { disk } = this.platform;
+    if (this.#suspension === undefined) return;
+    if (this.#suspension === 'released') {
+      this.#restoring = disk.restore?.();
+      this.reopen('page-restored');
+      return;
+    }
+    this.#suspension = undefined;
+    void this.jobs.attempt('restoring the page', () => disk.restore?.());
+    this.setOnline(this.#isSwitchedOn);
   }
 
   // ── Reopening ─────────────────────────────────────────────────────────────────────────────────────────────
@@ -326,8 +366,10 @@ export class SpaceRuntime {
     if (this.#state === 'closed' || this.#mustReopen) return;
     // The pending reopening covers every reason but a newer key.
     if (this.#reopening !== undefined && reason !== 'key-changed') return;
+    // The page's return covers every reason.
+    if (this.#suspension === 'released' && this.#restoring === undefined) return;
     const isErasing = reason === 'history-erased' || this.locks.erasure?.isAwaited === true;
-    if (!isErasing && !this.#options.reopensInPlace(reason, this.#state)) {
+    if (!isErasing && reason !== 'page-restored' && !this.#options.reopensInPlace(reason, this.#state)) {
       this.requireReopen();
       return;
     }
@@ -350,6 +392,9 @@ export class SpaceRuntime {
   }
 
   async #replace(request: { readonly reason: ReopenReason }): Promise<void> {
+    if (this.#restoring) await this.#restoring;
+    // A cached page hears nothing of a key that another tab stores.
+    if (request.reason === 'page-restored') await this.locks.reread();
     if (request.reason === 'history-erased') this.#moving = this.locks.erasure?.move();
     // A newer key may overtake a move, and must not read the disk from before it.
     if (this.#moving) await this.#moving;
@@ -403,6 +448,8 @@ export class SpaceRuntime {
       this.#memberStorage = memberStorageOf(platform, stored);
       this.#state = 'running';
       this.#reopening = undefined;
+      if (this.#restoring) this.#suspension = undefined;
+      this.#restoring = undefined;
       driver.replace(next);
       locks.resume();
       this.#connect();

@@ -3,6 +3,8 @@
  * loaded when the first access list or signaling note arrives, or on first use. Until then this class answers
  * for an unrestricted space.
  */
+import { checkKnown, checkLength } from '../../base/arguments.ts';
+import { nameLengthMax } from '../../base/limits.ts';
 import { Listeners } from '../../base/listeners.ts';
 import { encodeLinkFragment } from '../../base/space-keys.ts';
 import type { Shown } from '../../replica/replica-driver.ts';
@@ -13,6 +15,8 @@ import type { HostEvent, AccessChunk } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
 import type { RuntimeOptions, SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { Erasure } from '../erasure/erasure.ts';
+
+const lockOptions = ['stay', 'leave', 'name', 'keepsLink', 'lost', 'keepCodes', 'withdrawsAtOnce'];
 
 export class AccessService implements Locks, Service {
   /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
@@ -118,6 +122,8 @@ export class AccessService implements Locks, Service {
   }
 
   link(kind: 'edit' | 'read'): string | undefined {
+    if (!['edit', 'read'].includes(kind))
+      throw new TypeError(`locks.link() takes 'edit' or 'read'; got ${kind}`);
     if (this.loaded !== undefined) return this.loaded.link(kind);
     const { credentials, platform } = this.#runtime;
     const { secret } = credentials;
@@ -131,12 +137,15 @@ export class AccessService implements Locks, Service {
     return (await this.load()).candidates();
   }
   async lock(lock: NewLock): ReturnType<Locks['lock']> {
+    checkKnown('locks.lock()', lock, lockOptions);
+    checkLength('name', lock.name, nameLengthMax);
     return (await this.load()).lock(lock);
   }
   async addAdmin(deviceId: Parameters<Locks['addAdmin']>[0]): Promise<boolean> {
     return (await this.load()).addAdmin(deviceId);
   }
   async eraseHistory(name: string): ReturnType<Locks['eraseHistory']> {
+    checkLength('name', name, nameLengthMax);
     await this.load();
     return (this.erasure as Erasure).erase(name);
   }

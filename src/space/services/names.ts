@@ -25,6 +25,9 @@ export class NamesService extends DeviceNames implements Service {
     this.read();
   }
 
+  get hasName(): boolean {
+    return this.#name !== undefined;
+  }
   /** Nothing is signed until this is called. */
   setName(name: string): void {
     if (this.#name !== undefined) this.#dueMs = this.#runtime.platform.clock.monotonicMs() + renameDebounceMs;

@@ -28,8 +28,8 @@ export class PrimaryTabChooser {
   readonly #shared: SharedDisk;
   readonly #lockName: string;
   readonly #join: (memberStorage: MemberStorage, fence?: MemberFence) => void;
-  /** The lock of tab index 0, if the tab opened with it and has not lost it. It outlasts a change of key. */
-  #openedWith: TabLock | undefined;
+  /** The lock of tab index 0 with which the tab opened, once it is lost. Until then it outlasts a change of key. */
+  #lostLock: TabLock | undefined;
 
   constructor(
     runtime: SpaceRuntime,
@@ -40,7 +40,6 @@ export class PrimaryTabChooser {
     this.#shared = shared;
     this.#lockName = tabLockOf(runtime.spaceId, 0);
     this.#join = join;
-    this.#openedWith = runtime.platform.disk.tabIndex === 0 ? shared.memberLock : undefined;
   }
 
   /** Runs until `jobs` are cancelled. A tab that has not lost its member state joins before this returns. */
@@ -49,7 +48,9 @@ export class PrimaryTabChooser {
     let isOwnTab = memberStorage.tabIndex !== 0;
     if (isOwnTab) this.#join(memberStorage);
     void jobs.retry('taking the first seat', async signal => {
-      if (this.#openedWith !== undefined) await this.#resumePrimary(this.#openedWith, memberStorage, jobs);
+      const { memberLock } = this.#shared;
+      if (platform.disk.tabIndex === 0 && memberLock !== this.#lostLock)
+        await this.#resumePrimary(memberLock, memberStorage, jobs);
       while (!signal.aborted) {
         const tenure = new Jobs(platform, signal);
         try {
@@ -81,7 +82,7 @@ export class PrimaryTabChooser {
     });
     await aborted(tenure.signal);
     if (jobs.signal.aborted) return;
-    this.#openedWith = undefined;
+    this.#lostLock = lock;
     lock.release();
   }
 

@@ -1,4 +1,5 @@
 /** `StoreLock`: a lease-based lock of `space.store`, as programs hold it. */
+import { signalOf } from '../../base/arguments.ts';
 import type { LockLease } from '../../replica/store/lock.ts';
 import { succeeded } from '../../replica/store/outcome.ts';
 import type { StoreConnection } from './connection.ts';
@@ -43,7 +44,8 @@ export class StoreLock {
   }
 
   /** Resolves once the lock is free, or at once if the decider is away: then its lease expires. */
-  async release({ signal }: { readonly signal?: AbortSignal } = {}): Promise<void> {
+  async release(options: { readonly signal?: AbortSignal } = {}): Promise<void> {
+    const signal = signalOf('lock.release()', options);
     const { session, hasEnded } = this.#connection;
     if (hasEnded) return;
     let isAnswered = false;

@@ -1,4 +1,5 @@
 /** Participants of try-confirm-cancel sagas. */
+import { checkKnown, signalOf } from '../../base/arguments.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { BarrierPhase } from '../../replica/store/barrier.ts';
 import { checkedId } from '../../replica/store/keys.ts';
@@ -26,6 +27,9 @@ export function participantOf(connection: StoreConnection, name: string, resourc
   checkedId(name, 'the name of a participant');
   for (const phase of ['try', 'cancel'] as const)
     checkFunction(`${phase} of a resource`, Reflect.get(resource, phase));
+  // An instance of a class has fields of its own.
+  if (Object.getPrototypeOf(resource) === Object.prototype)
+    checkKnown('a resource', resource, ['try', 'confirm', 'cancel', 'ttlMs']);
   checkWhole('ttlMs', resource.ttlMs);
   const { transactor } = connection;
   const threw = (error: unknown): void =>
@@ -40,8 +44,9 @@ export function participantOf(connection: StoreConnection, name: string, resourc
     phase: BarrierPhase,
     id: string,
     input: Value,
-    { signal }: WaitOptions = {},
+    options: WaitOptions = {},
   ): Promise<boolean> => {
+    const signal = signalOf(`participant.${phase}()`, options);
     checkedId(id, 'the id of a reservation');
     return connection.transact(tx => participate(tx, name, resource, { id, phase, input }), signal);
   };

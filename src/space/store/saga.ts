@@ -1,4 +1,5 @@
 /** Sagas as a program uses them (docs/sagas.md). The orchestrator is src/replica/store/saga.ts. */
+import { checkKnown, signalOf } from '../../base/arguments.ts';
 import { errorMessage } from '../../base/errors.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
 import type { Storable, Value } from '../../crdt/value.ts';
@@ -27,6 +28,9 @@ import {
   type SagaRecord,
   type SagaStatus,
 } from '../../replica/store/saga-state.ts';
+import { matchSteps } from '../../replica/store/saga-steps.ts';
+import { UndoWithoutOwnId } from '../../replica/store/transaction.ts';
+import { callStep } from './step-calls.ts';
 import { checkWhole, leaseMsOf } from './checks.ts';
 import { checkFunction } from '../edits.ts';
 import type { StoreConnection, WaitOptions } from './connection.ts';
@@ -103,12 +107,15 @@ export class Saga<Input = Value> {
   }
 
   /** Resolves once the saga is stored. Does nothing if one has this id, so it is safe to repeat. */
-  async start(id: string, input: Input & Storable<Input>, { signal }: WaitOptions = {}): Promise<void> {
+  async start(id: string, input: Input & Storable<Input>, options: WaitOptions = {}): Promise<void> {
+    const signal = signalOf('saga.start()', options);
     checkedId(id, 'the id of a saga');
-    await this.#connection.transact(tx => startSaga(tx, this.#plan.name, id, input), signal);
+    const steps = this.#plan.steps.map(({ name }) => name);
+    await this.#connection.transact(tx => startSaga(tx, this.#plan.name, id, input, steps), signal);
   }
   /** Resolves once it is `completed`, `compensated` or `failed`; with undefined if no saga has this id. */
-  async result(id: string, { signal }: WaitOptions = {}): Promise<SagaState<Input> | undefined> {
+  async result(id: string, options: WaitOptions = {}): Promise<SagaState<Input> | undefined> {
+    const signal = signalOf('saga.result()', options);
     checkedId(id, 'the id of a saga');
     const { session } = this.#connection;
     await this.#read(() => undefined, signal);
@@ -126,7 +133,8 @@ export class Saga<Input = Value> {
     return ended && this.#stateOf(ended);
   }
   /** Every saga of this name, by id. Show the failed and the stuck ones to a person. */
-  list({ signal }: WaitOptions = {}): Promise<Map<string, SagaState<Input>>> {
+  list(options: WaitOptions = {}): Promise<Map<string, SagaState<Input>>> {
+    const signal = signalOf('saga.list()', options);
     return this.#read(
       machine =>
         new Map([...sagasIn(machine, this.#plan.name)].map(([id, saga]) => [id, this.#stateOf(saga)])),
@@ -134,17 +142,19 @@ export class Saga<Input = Value> {
     );
   }
   /** Tries a failed saga's step again. Resolves with false if it has not failed. */
-  resume(id: string, { signal }: WaitOptions = {}): Promise<boolean> {
+  resume(id: string, options: WaitOptions = {}): Promise<boolean> {
+    const signal = signalOf('saga.resume()', options);
     return this.#change(id, ({ status }) => status === 'failed', resumed, signal);
   }
   /**
    * Gives up a saga that is `running`: interrupts its step, and undoes that and those before it.
    * Resolves with false if it is not running, or passes its pivot first.
    */
-  async abort(id: string, { signal }: WaitOptions = {}): Promise<boolean> {
+  async abort(id: string, options: WaitOptions = {}): Promise<boolean> {
+    const signal = signalOf('saga.abort()', options);
     const plan = this.#plan;
     const isRunning = ({ status }: SagaRecord): boolean => status === 'running';
-    while (await this.#change(id, isRunning, saga => aborted(plan, saga), signal)) {
+    while (await this.#change(id, isRunning, saga => aborted(matchSteps(plan, saga).plan, saga), signal)) {
       // The orchestrator may overwrite the record for as long as it has the lock.
       await this.#connection.valueOf<undefined>(signal, done =>
         breakLock(this.#connection.session, sagaKey(plan.name, id), done),
@@ -156,7 +166,8 @@ export class Saga<Input = Value> {
     return false;
   }
   /** Deletes the record of a saga. Resolves with false if it has not ended. */
-  forget(id: string, { signal }: WaitOptions = {}): Promise<boolean> {
+  forget(id: string, options: WaitOptions = {}): Promise<boolean> {
+    const signal = signalOf('saga.forget()', options);
     return this.#change(id, hasEnded, () => undefined, signal);
   }
 
@@ -183,12 +194,13 @@ export class Saga<Input = Value> {
   }
   #stateOf(saga: SagaRecord): SagaState<Input> {
     const { status, input, results, step, error } = saga;
+    const { plan } = matchSteps(this.#plan, saga);
     return {
       status,
       input: input as Input,
       results,
-      participants: participantsOf(this.#plan, saga),
-      step: this.#plan.steps[step]?.name,
+      participants: participantsOf(plan, saga),
+      step: plan.steps[step]?.name,
       error: error ?? undefined,
       failures: saga.failures,
       isStuck: isStuck(this.#plan, saga),
@@ -210,10 +222,11 @@ function actionOf(act: (context: StepContext) => unknown, { timeoutMs }: SagaOpt
   checkWhole('timeoutMs', timeoutMs, 1, 2 ** 31 - 1);
   return ({ id, saga: { input, results, status }, key, lock }, done) => {
     const onceKey = status === 'compensating' ? `${key}/undo` : key;
-    withDeadline(lock, timeoutMs, signal => act({ id, input, results, key, onceKey, signal })).then(
+    const isFinal = (error: unknown): boolean =>
+      error instanceof StepRefused || (onceKey !== key && error instanceof UndoWithoutOwnId);
+    withDeadline(lock, timeoutMs, signal => callStep(act, { id, input, results, key, onceKey, signal })).then(
       result => done({ type: 'done', result: (result ?? null) as Value }),
-      (error: unknown) =>
-        done({ type: error instanceof StepRefused ? 'refused' : 'error', message: messageOf(error) }),
+      (error: unknown) => done({ type: isFinal(error) ? 'refused' : 'error', message: messageOf(error) }),
     );
   };
 }
@@ -223,6 +236,7 @@ export function sagaStepsOf(steps: readonly SagaStep[], options: SagaOptions): S
   const given: unknown = steps;
   if (!Array.isArray(given) || steps.length === 0)
     throw new TypeError('a saga needs an array of one or more steps');
+  for (const step of steps) checkKnown('a step of a saga', step, ['name', 'run', 'undo', 'pivot']);
   if (new Set(steps.map(({ name }) => checkedId(name, 'the name of a step'))).size < steps.length)
     throw new TypeError('the steps of a saga must have different names');
   const pivotAt = steps.findIndex(({ pivot }) => pivot === true);

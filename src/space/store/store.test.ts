@@ -159,7 +159,7 @@ test(
     await ana.close();
     await vi.waitFor(() => expect(bo.store.status.state).toBe('waiting'), soon);
     expect(await bo.store.takeOver()).toEqual({ ok: true });
-    ana = await open('ana', { link });
+    ana = await open('ana', { link, autoReopen: false });
     await vi.waitFor(
       () => expect(ana.store.status).toMatchObject({ state: 'ready', epoch: bo.store.status.epoch }),
       soon,

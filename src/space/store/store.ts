@@ -2,6 +2,7 @@
  * `space.store`: a key-value store on the space's Raft group, with transactions, locks and watches
  * (docs/store.md). This file checks a program's arguments; the logic is in src/replica/store.
  */
+import { checkKnown, signalOf } from '../../base/arguments.ts';
 import { isolationLevels, type Isolation } from '../../consensus/machine/client-transaction.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -35,11 +36,11 @@ import { conflictsIn, countConflicts, dismiss, type StoreConflict } from './conf
 import { withDeadline } from './deadline.ts';
 import { StoreLock } from './lock.ts';
 import { participantOf, type Participant } from './participant.ts';
-import { warnOfUnknown } from '../warnings.ts';
 import { Saga, sagaStepsOf, tccStepsOf, type SagaOptions, type SagaStep } from './saga.ts';
 import { storeStatusOf, type StoreStatus } from './status.ts';
 import { takeOver, type TakeOverResult } from './take-over.ts';
 import { decodeToken, encodeToken } from './token.ts';
+import { callerOf, undoOf } from './step-calls.ts';
 import { logDamage } from './failure.ts';
 
 const sagaOptions = ['attempts', 'timeoutMs', 'ttlMs', 'signal'];
@@ -106,7 +107,7 @@ export class Store {
     return this.#read(options, machine => appEntries(storedIn(machine, range)) as Map<string, T>);
   }
   async #read<T>(options: ReadOptions, read: (machine: Machine) => T): Promise<T> {
-    warnOfUnknown('a read of the store', options, ['consistency', 'after', 'signal']);
+    checkKnown('a read of the store', options, ['consistency', 'after', 'signal']);
     const { consistency, after, signal } = options;
     checkOneOf('consistency', consistency, ['linearizable', 'sequential']);
     const { session } = this.#connection;
@@ -130,15 +131,20 @@ export class Store {
     run: (tx: StoreTransaction) => T,
     options: TransactOptions = {},
   ): Promise<StoreOutcome<T>> {
-    warnOfUnknown('store.transact()', options, ['isolation', 'attempts', 'after', 'lock', 'signal']);
+    checkKnown('store.transact()', options, ['isolation', 'attempts', 'after', 'lock', 'signal']);
     const { isolation, attempts, signal } = options;
     checkFunction('a transaction', run);
     checkOneOf('isolation', isolation, isolationLevels);
     checkWhole('attempts', attempts);
     const after = options.after === undefined ? undefined : this.#positionOf(options.after);
+    const caller = callerOf(signal);
     const lock = options.lock === undefined ? undefined : StoreLock.leaseOf(options.lock, this.#connection);
     return this.#connection.outcomeOf(signal, (done, threw) =>
-      this.#connection.transactor.transact(run, { isolation, attempts, after, lock, threw }, done),
+      this.#connection.transactor.transact(
+        run,
+        { isolation, attempts, after, lock, threw, undoOf, caller },
+        done,
+      ),
     );
   }
 
@@ -146,7 +152,8 @@ export class Store {
    * Calls `notify` with the entries below `prefix` once this copy has a state, and after each
    * change. Returns a function that stops the watch.
    */
-  watch(prefix: string, notify: StoreWatcher, { signal }: WaitOptions = {}): () => void {
+  watch(prefix: string, notify: StoreWatcher, options: WaitOptions = {}): () => void {
+    const signal = signalOf('store.watch()', options);
     const range = appRange(prefix);
     checkFunction('a watcher', notify);
     const { session } = this.#connection;
@@ -157,11 +164,8 @@ export class Store {
    * Like `watch`, but reports only the changes, so a commit costs the same however many keys there
    * are. The first call lists all entries as changes.
    */
-  watchChanges(
-    prefix: string,
-    notify: (update: StoreUpdate) => void,
-    { signal }: WaitOptions = {},
-  ): () => void {
+  watchChanges(prefix: string, notify: (update: StoreUpdate) => void, options: WaitOptions = {}): () => void {
+    const signal = signalOf('store.watchChanges()', options);
     const range = appRange(prefix);
     checkFunction('a watcher', notify);
     const watcher = (update: StoreUpdate): void => isolated(() => notify(update));
@@ -170,7 +174,7 @@ export class Store {
 
   /** Waits for the lock `name`, and acquires it. Waiters are served in the order of their arrival. */
   async lock(name: string, options: LockOptions = {}): Promise<StoreLock> {
-    warnOfUnknown('store.lock()', options, ['ttlMs', 'signal']);
+    checkKnown('store.lock()', options, ['ttlMs', 'signal']);
     const { ttlMs, signal } = options;
     const stored = appPrefix + checkedName(name, 'the name of a lock');
     const leaseMs = leaseMsOf(ttlMs);
@@ -190,7 +194,7 @@ export class Store {
     deliver: (message: OutboxMessage, options: { readonly signal: AbortSignal }) => unknown,
     options: RelayOptions = {},
   ): () => void {
-    warnOfUnknown('store.relay()', options, ['ttlMs', 'timeoutMs', 'onError', 'signal']);
+    checkKnown('store.relay()', options, ['ttlMs', 'timeoutMs', 'onError', 'signal']);
     const { ttlMs, timeoutMs, onError, signal } = options;
     checkedId(topic, 'a topic');
     checkFunction('deliver', deliver);
@@ -215,7 +219,7 @@ export class Store {
     steps: readonly SagaStep<Input>[],
     options: SagaOptions = {},
   ): Saga<Input> {
-    warnOfUnknown('store.saga()', options, sagaOptions);
+    checkKnown('store.saga()', options, sagaOptions);
     return new Saga(this.#connection, name, sagaStepsOf(steps as readonly SagaStep[], options), options);
   }
   /** Defines a saga that tries every participant, in the order of their names, and then confirms or cancels all. */
@@ -224,7 +228,7 @@ export class Store {
     participants: Readonly<Record<string, Participant<Input>>>,
     options: SagaOptions = {},
   ): Saga<Input> {
-    warnOfUnknown('store.tcc()', options, sagaOptions);
+    checkKnown('store.tcc()', options, sagaOptions);
     return new Saga(
       this.#connection,
       name,
@@ -254,7 +258,8 @@ export class Store {
     };
   }
   /** Calls `notify` soon, and each time that the status has changed. Returns a function that stops this. */
-  onStatus(notify: (status: StoreStatus) => void, { signal }: WaitOptions = {}): () => void {
+  onStatus(notify: (status: StoreStatus) => void, options: WaitOptions = {}): () => void {
+    const signal = signalOf('store.onStatus()', options);
     checkFunction('a watcher', notify);
     let last = '';
     const step = (): void => {
@@ -271,15 +276,15 @@ export class Store {
    * Continues on this device without a decider that is lost, or founds the Raft group if none is known.
    * Only an admin can. Commits that this device has not received become conflicts, so let a person decide it.
    */
-  takeOver({ signal }: WaitOptions = {}): Promise<TakeOverResult> {
-    return takeOver(this.#connection, signal);
+  async takeOver(options: WaitOptions = {}): Promise<TakeOverResult> {
+    return takeOver(this.#connection, signalOf('store.takeOver()', options));
   }
   /** The committed writes that takeovers have undone, with both values. They stay until they are dismissed. */
   conflicts(options: ReadOptions = {}): Promise<StoreConflict[]> {
     return this.#read(options, conflictsIn);
   }
   /** Deletes these conflicts for all members, and changes no key. */
-  dismissConflicts(conflicts: readonly StoreConflict[], { signal }: WaitOptions = {}): Promise<void> {
-    return dismiss(this.#connection, conflicts, signal);
+  async dismissConflicts(conflicts: readonly StoreConflict[], options: WaitOptions = {}): Promise<void> {
+    return dismiss(this.#connection, conflicts, signalOf('store.dismissConflicts()', options));
   }
 }

@@ -31,3 +31,8 @@ export function markCleanEnd(spaceId: SpaceId, tabIndex: number, end: BatchId | 
     // Then the replica will ask others when it next opens.
   }
 }
+
+/** The page goes on after all. */
+export function unmarkCleanEnd(spaceId: SpaceId, tabIndex: number): void {
+  endedCleanly(spaceId, tabIndex, []);
+}

@@ -1,11 +1,9 @@
 /** Deletes this browser's copy of a space. */
 import { forgetSpace } from '../../storage/indexeddb/forget-space.ts';
 import { OpenFailure } from '../open-failure.ts';
-import { nobleCrypto } from '../../base/crypto.ts';
-import { spaceKeysOf, type SpaceLink } from '../../base/space-keys.ts';
+import type { SpaceId } from '../../base/ids.ts';
 
-export async function deleteInPage({ secret, locked }: SpaceLink): Promise<void> {
-  const spaceId = locked?.spaceId ?? spaceKeysOf(nobleCrypto, secret).spaceId;
+export async function deleteInPage(spaceId: SpaceId): Promise<void> {
   const { held = [] } = await navigator.locks.query();
   if (held.some(({ name = '' }) => name.startsWith(`peerloom/${spaceId}/`)))
     throw new OpenFailure(

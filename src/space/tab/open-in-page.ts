@@ -6,7 +6,7 @@ import { publicKeysOf } from '../../storage/indexeddb/device-keys.ts';
 import { MissingInBrowser } from '../../storage/indexeddb/missing-in-browser.ts';
 import { ProfileStore } from '../../storage/indexeddb/profile-store.ts';
 import { removedKeyOf } from '../../storage/indexeddb/spaces-aside.ts';
-import { storageManager } from '../../storage/indexeddb/storage-manager.ts';
+import { EvictionGuard } from '../../storage/indexeddb/storage-manager.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { newSecret } from '../new-secret.ts';
 import { OpenFailure } from '../open-failure.ts';
@@ -26,22 +26,21 @@ const load: LazyAdapters = {
   mailbox: async spaceId => (await import('./tab-mailbox.ts')).tabMailbox(spaceId),
 };
 
-/** Without an invitation, a new space begins. */
-export async function openInPage(
-  invitation: SpaceLink | undefined,
-  signalingUrls: readonly string[],
-  options: RuntimeOptions,
-): Promise<SpaceRuntime> {
+export function checkSecureContext(): void {
   if ('isSecureContext' in globalThis && !isSecureContext)
     throw new OpenFailure(
       'unsupported',
       new MissingInBrowser('a secure context'),
       'serve this page over https, or from localhost. Over plain http, browsers withhold WebCrypto and Web Locks',
     );
-  // If the browser does not answer, storage counts as not persistent.
-  const persisted = storageManager()
-    .persisted()
-    .catch(() => false);
+}
+
+/** Without an invitation, a new space begins. */
+export async function openInPage(
+  invitation: SpaceLink | undefined,
+  signalingUrls: readonly string[],
+  options: RuntimeOptions,
+): Promise<SpaceRuntime> {
   const storage = await openStorage(invitation);
   const { profiles, record, tabClaim } = storage;
   const commitWorker = new CommitWorkerClient(() => new CourierWorker());
@@ -54,10 +53,10 @@ export async function openInPage(
       hasLocalLinks: true,
     });
     const runtime = await SpaceRuntime.open(
-      await openTabPlatform(storage, { commitWorker, network, load }),
+      await openTabPlatform(storage, { commitWorker, network, load, isRestorable: true }),
       options,
     );
-    runtime.setProtected(await persisted);
+    await guardData(runtime);
     runtime.stopped.addEventListener('abort', () => profiles.close());
     if (record.place === undefined) markShown(runtime, profiles).catch(() => undefined);
     return runtime;
@@ -66,6 +65,18 @@ export async function openInPage(
     tabClaim.release();
     throw error;
   }
+}
+
+/** As the app does: asks for persistent storage, and asks before the page closes with edits that the disk refuses. */
+function guardData(runtime: SpaceRuntime): Promise<void> {
+  const guard = new EvictionGuard(() => runtime.driver.isClosed || runtime.setProtected(guard.isProtected));
+  runtime.documents.subscribe((_, { local }) => local && guard.edited());
+  runtime.use({ onEffect: ({ type }) => type === 'group' && guard.edited() });
+  const ask = (event: Event): void => {
+    if (runtime.replica.status().keeping.type === 'not-kept') event.preventDefault();
+  };
+  addEventListener('beforeunload', ask, { signal: runtime.stopped });
+  return guard.refresh();
 }
 
 /** Records that the disk has something of the space. If a later opening finds nothing, it was lost. */

@@ -8,13 +8,13 @@ import type { ProfileStore, SpaceRecord } from '../../storage/indexeddb/profile-
 import { watchAside } from '../../storage/indexeddb/spaces-aside.ts';
 import { isEmpty, type StoredSpace } from '../../storage/store.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { ignoreExpected } from '../runtime/failures.ts';
+import { ignoreExpected, TransientFailure } from '../runtime/failures.ts';
 import type { Disk, Host, OpenedPlatform, Platform, Scheduler } from '../runtime/platform.ts';
 import { webDevice } from '../web/device.ts';
 import { webSystem } from '../web/system.ts';
-import { endedCleanly, markCleanEnd } from './clean-shutdown.ts';
+import { endedCleanly, markCleanEnd, unmarkCleanEnd } from './clean-shutdown.ts';
 import type { CommitWorkerClient } from './commit-worker-client.ts';
-import type { TabClaim } from '../runtime/tab-locks.ts';
+import { claimTabIndex, tryClaimTabIndex, type TabClaim } from '../runtime/tab-locks.ts';
 import { MemberStateStore } from '../../storage/indexeddb/member-state-store.ts';
 import { webLocks } from './web-locks.ts';
 import { Verifying } from './verifying.ts';
@@ -33,6 +33,8 @@ export interface TabStorage {
 
 export interface TabAdapters extends Pick<Platform, 'network' | 'load'>, Pick<Scheduler, 'turns'> {
   readonly commitWorker: CommitWorkerClient;
+  /** The space goes on if its page returns from the back/forward cache. The app reloads instead. */
+  readonly isRestorable?: boolean;
 }
 
 /** The space was shown here before, but the browser has cleared it, or dropped what it could not read. */
@@ -41,7 +43,7 @@ export const wasCleared = ({ record, stored }: TabStorage): boolean =>
 
 export async function openTabPlatform(
   storage: TabStorage,
-  { commitWorker, network, load, turns }: TabAdapters,
+  { commitWorker, network, load, turns, isRestorable = false }: TabAdapters,
 ): Promise<OpenedPlatform> {
   const { keys, device, record, tabClaim, stored } = storage;
   const { spaceId } = record;
@@ -68,7 +70,7 @@ export async function openTabPlatform(
       }),
       verify: (signed, answer) => verifying.verify(signed, answer),
       disk: diskOf(storage, commitWorker),
-      host: hostOf(spaceId),
+      host: hostOf(spaceId, isRestorable),
       pipelines: true,
       scheduler: {
         startTicks: tick => commitWorker.onTick(tick),
@@ -102,12 +104,17 @@ export async function readSpace(spaceId: SpaceId, how: 'load' | 'resume'): Promi
 }
 
 function diskOf(
-  { profiles, tabClaim, record: { spaceId } }: TabStorage,
+  { profiles, tabClaim: firstClaim, record: { spaceId } }: TabStorage,
   commitWorker: CommitWorkerClient,
 ): Disk {
   const memberStates = new MemberStateStore(spaceId);
+  let tabClaim = firstClaim;
+  let claim: 'held' | 'released' | 'closed' = 'held';
+  const isClosed = (): boolean => claim === 'closed';
   return {
-    tabIndex: tabClaim.number,
+    get tabIndex() {
+      return tabClaim.number;
+    },
     loadResume: () => import('../../replica/resume-replica.ts'),
     loadHistory: async () => (await import('./tab-history.ts')).tabHistory(spaceId),
     load: () => readSpace(spaceId, 'load'),
@@ -124,13 +131,38 @@ function diskOf(
     markFounded: () => void profiles.founded(spaceId).catch(ignoreExpected),
     shared: {
       locks: webLocks,
-      memberLock: tabClaim.memberLock,
+      get memberLock() {
+        return tabClaim.memberLock;
+      },
       readToken: () => memberStates.readToken(),
       readMemberStates: () => memberStates.readMemberStates(),
       raiseToken: () => memberStates.raiseToken(),
     },
-    close: cleanEnd => {
+    suspend: (cleanEnd, isIdle) => {
+      if (claim !== 'held') return;
       markCleanEnd(spaceId, tabClaim.number, cleanEnd);
+      if (!isIdle) return;
+      claim = 'released';
+      tabClaim.release();
+    },
+    restore: async () => {
+      if (claim === 'released') {
+        const next =
+          (await tryClaimTabIndex(webLocks, spaceId, tabClaim.number)) ??
+          (await claimTabIndex(webLocks, spaceId));
+        if (next === undefined) throw new TransientFailure('the space is open in too many tabs');
+        if (isClosed()) {
+          next.release();
+          return;
+        }
+        tabClaim = next;
+        claim = 'held';
+      }
+      unmarkCleanEnd(spaceId, tabClaim.number);
+    },
+    close: cleanEnd => {
+      if (claim === 'held') markCleanEnd(spaceId, tabClaim.number, cleanEnd);
+      claim = 'closed';
       commitWorker.close();
       memberStates.close();
       tabClaim.release();
@@ -150,7 +182,7 @@ function onNetworkType(changed: () => void, signal: AbortSignal): void {
   connection?.addEventListener('change', compare, { signal });
 }
 
-function hostOf(spaceId: SpaceId): Host {
+function hostOf(spaceId: SpaceId, isRestorable: boolean): Host {
   return {
     isOnline: () => navigator.onLine,
     isVisible: () => !document.hidden,
@@ -163,7 +195,10 @@ function hostOf(spaceId: SpaceId): Host {
       for (const type of ['online', 'offline'])
         addEventListener(type, () => notify('connectivity'), { signal });
       onNetworkType(() => notify('connectivity'), signal);
-      addEventListener('pagehide', () => notify('unload'), { signal });
+      const hidden = ({ persisted }: PageTransitionEvent): void =>
+        notify(persisted && isRestorable ? 'suspend' : 'unload');
+      addEventListener('pagehide', hidden, { signal });
+      addEventListener('pageshow', ({ persisted }) => persisted && notify('restore'), { signal });
       document.addEventListener('visibilitychange', () => notify('visibility'), { signal });
       document.addEventListener('freeze', () => notify('freeze'), { signal });
       watchAside(spaceId, () => notify('keyring'), signal);

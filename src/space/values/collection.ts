@@ -1,11 +1,10 @@
 /** `Collection`: ordered records whose fields merge separately. collection-layout.ts has the stored form. */
-import { checkType } from '../../base/arguments.ts';
+import { checkArgumentCount, checkType } from '../../base/arguments.ts';
 import { toHex } from '../../base/bytes.ts';
-import type { Document } from '../../crdt/document/document.ts';
+import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { DocumentText } from '../../crdt/document/handles/text.ts';
 import { storable, valueKey, type Value } from '../../crdt/value.ts';
 import { diffText } from '../text-diff.ts';
-import { warnOnce } from '../warnings.ts';
 import { liveIds, partsOf } from './collection-layout.ts';
 import { exposeContent } from './content.ts';
 import type { Frozen } from './typed.ts';
@@ -29,19 +28,25 @@ export interface CollectionOptions<Item = AnyRecord> {
 
 /** @internal */
 export interface CollectionHost {
-  /** A key change replaces it. */
-  document(): Document;
+  readonly root: DocumentMap;
   snapshot(): unknown;
   atomically<Result>(edits: () => Result): Result;
   readonly undo: UndoStacks;
 }
 
 const idBytes = 8;
+const idPattern = /^[0-9a-f]{16}$/;
 const none: readonly never[] = /* @__PURE__ */ Object.freeze([]);
+
+function checkFields(fields: unknown): void {
+  // The contents of an array, a Map or a Date are no fields.
+  if (typeof fields !== 'object' || fields === null || Symbol.iterator in fields || fields instanceof Date)
+    throw new TypeError('a record is an object of fields, such as { title: "Milk" }');
+}
 
 /**
  * An ordered list of records. Each is whole or absent: its fields merge separately, and a deletion wins over
- * a concurrent edit or move. Unlike a map or a list, it stays valid after a key change.
+ * a concurrent edit or move.
  *
  * @example
  * ```ts
@@ -63,18 +68,22 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
   readonly name: string;
   readonly #host: CollectionHost;
   readonly #texts: readonly string[];
+  readonly #parts: ReturnType<typeof partsOf>;
 
   /** @internal */
   constructor(host: CollectionHost, name: string, texts: readonly string[]) {
     this.name = name;
     this.#host = host;
+    if (!Array.isArray(texts))
+      throw new TypeError(`texts must be an array of fields' names, such as ['body']; got ${typeof texts}`);
     this.#texts = texts;
+    this.#parts = partsOf(host.root.map(name));
     exposeContent(this);
   }
 
   /** The records in order, as in the document's snapshot. Those that have not changed keep their identity. */
   toJSON(): readonly Frozen<Item>[] {
-    const { order } = this.#partsIn();
+    const { order } = this.#parts;
     const records = (this.#host.snapshot() as Record<string, unknown>)[this.name];
     return order.present && Array.isArray(records) ? (records as Frozen<Item>[]) : none;
   }
@@ -85,14 +94,17 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
 
   /** Adds a record at `index`, by default at the end. Returns its new id. */
   add(fields: Frozen<Omit<Item, 'id'>>, index?: number): string {
-    checkType('fields', fields, 'object');
-    if ('id' in fields) warnOnce('collection.add() ignores the field "id". It returns the new record’s id.');
+    checkFields(fields);
+    if ((fields as Partial<AnyRecord>).id !== undefined)
+      throw new TypeError(
+        'collection.add() takes no field "id": it returns the new record’s id. Name the field otherwise, or keep records with ids of your own in a map',
+      );
     const id = toHex(crypto.getRandomValues(new Uint8Array(idBytes)));
     // An undo only flags it. Taking its fields back would leave a part of it for a redo.
-    const step = { run: (now: Document) => void this.#partsIn(now).deleted.add(id) };
+    const step = { run: () => void this.#parts.deleted.add(id) };
     this.#host.atomically(() =>
       this.#host.undo.replacedBy(step, () => {
-        const { order } = this.#partsIn();
+        const { order } = this.#parts;
         order.insert(index === undefined ? order.length : this.#gapAt(index), id);
         this.#write(id, fields);
       }),
@@ -105,7 +117,10 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
    * deleted, as it may have been by someone else a moment ago.
    */
   update(id: string, fields: Partial<Frozen<Item>>): boolean {
-    checkType('fields', fields, 'object');
+    checkArgumentCount('collection.update(id, fields)', arguments, 2);
+    checkFields(fields);
+    const { id: given = id } = fields as Partial<AnyRecord>;
+    if (given !== id) throw new TypeError('collection.update() cannot change the field "id"');
     if (!this.#exists(id, 'update')) return false;
     this.#host.atomically(() => this.#write(id, fields));
     return true;
@@ -114,7 +129,7 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
   /** Moves a record so that it has `index`, or is first or last if that is outside. False if it is deleted. */
   move(id: string, index: number): boolean {
     if (!this.#exists(id, 'move')) return false;
-    const { order, deleted } = this.#partsIn();
+    const { order, deleted } = this.#parts;
     const stored = order.toArray();
     const from = stored.indexOf(id);
     const gap = this.#gapAt(index, id);
@@ -127,31 +142,31 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
 
   /** Undoing this brings the record back, with what others have changed meanwhile. False if it is deleted already. */
   delete(id: string): boolean {
+    checkArgumentCount('collection.delete(id)', arguments, 1);
     if (!this.#exists(id, 'delete')) return false;
-    this.#partsIn().deleted.add(id);
+    this.#parts.deleted.add(id);
     return true;
   }
 
   /** The text of a field that is in the option `texts`, for edits by position. They are not undone by `undo`. */
   text(id: string, field: TextField<Item>): DocumentText {
+    checkArgumentCount('collection.text(id, field)', arguments, 2);
+    this.#exists(id, 'text');
     if (!this.#isText(id, field))
       throw new TypeError(
         `"${field}" is no text; ask for collection('${this.name}', { texts: ['${field}'] })`,
       );
-    return this.#partsIn().records.map(id).text(field);
-  }
-
-  #partsIn(document = this.#host.document()): ReturnType<typeof partsOf> {
-    return partsOf(document.map(this.name));
+    return this.#parts.records.map(id).text(field);
   }
 
   #exists(id: string, call: string): boolean {
     checkType('id', id, 'string');
-    const { order, deleted } = this.#partsIn();
+    const { order, deleted } = this.#parts;
     const isKnown = order.toArray().includes(id);
-    if (!isKnown)
-      warnOnce(
-        `collection('${this.name}').${call}() did nothing: no record has that id. add() returns a record’s id.`,
+    // An erasure removes the ids of deleted records, so one of the right form may be such a record's.
+    if (!isKnown && !idPattern.test(id))
+      throw new RangeError(
+        `collection('${this.name}').${call}() takes an id that add() has returned; got ${JSON.stringify(id)}`,
       );
     return isKnown && !deleted.has(id);
   }
@@ -159,7 +174,7 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
   /** The gap in the stored order before the record that has `index` among those other than `moved`. */
   #gapAt(index: number, moved?: string): number {
     if (!Number.isInteger(index)) throw new TypeError(`index must be a whole number; got ${String(index)}`);
-    const { order, deleted } = this.#partsIn();
+    const { order, deleted } = this.#parts;
     const stored = order.toArray();
     const next = liveIds(stored, deleted.values()).filter(id => id !== moved)[Math.max(0, index)];
     return next === undefined ? stored.length : stored.indexOf(next);
@@ -167,18 +182,18 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
 
   /** A stored field keeps its kind, whatever this program's options say. */
   #isText(id: string, field: string): boolean {
-    const [kind] = this.#partsIn().records.map(id).kinds(field);
+    const [kind] = this.#parts.records.map(id).kinds(field);
     return kind === undefined ? this.#texts.includes(field) : kind === 'text';
   }
 
   #write(id: string, fields: object): void {
-    const record = this.#partsIn().records.map(id);
+    const record = this.#parts.records.map(id);
     for (const [field, value] of Object.entries(fields) as [string, unknown][]) {
       if (field === 'id') continue;
       if (value === undefined) record.delete(field);
       else if (this.#isText(id, field)) {
         checkType(`the text "${field}"`, value, 'string');
-        this.#setText(this.#host.document(), id, field, value as string);
+        this.#setText(id, field, value as string);
       } else {
         const stored = record.get(field);
         const next = storable(value as Value);
@@ -189,13 +204,12 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
   }
 
   /** Its undo sets the earlier content, unless somebody has edited the text since. */
-  #setText(document: Document, id: string, field: string, content: string): void {
-    const textIn = (now: Document): DocumentText => this.#partsIn(now).records.map(id).text(field);
-    const text = textIn(document);
+  #setText(id: string, field: string, content: string): void {
+    const text = this.#parts.records.map(id).text(field);
     const before = text.toString();
     if (before === content && text.present) return;
-    const run = (now: Document): void => {
-      if (textIn(now).toString() === content) this.#setText(now, id, field, before);
+    const run = (): void => {
+      if (text.toString() === content) this.#setText(id, field, before);
     };
     this.#host.undo.replacedBy({ value: before, run }, () => {
       for (const { from, to, insert } of diffText(before, content)) {

@@ -13,6 +13,7 @@ import { pathOf } from '../../crdt/document/messages.ts';
 import type { ListChange } from '../../crdt/list/messages.ts';
 import type { Parent, Spot, TreeChange } from '../../crdt/tree/messages.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
+import { cellOf, writeCell, type Cell } from './cells.ts';
 
 /** @internal */
 export interface Step {
@@ -32,6 +33,11 @@ type Successors = Map<string, OpId>;
 const nameOf = (id: OpId | Parent): string => (typeof id === 'string' ? id : opKey(id));
 const isEqual = (a: Value | undefined, b: Value | undefined): boolean =>
   a === undefined || b === undefined ? a === b : valueKey(a) === valueKey(b);
+const isSameCell = (a: Cell | undefined, b: Cell | undefined): boolean =>
+  a?.type === b?.type && a?.generation === b?.generation && isEqual(a?.value, b?.value);
+/** Paths here have the stored keys, so a step stays with the generation that its edit went into. */
+const containerAt = (document: Document, path: readonly string[]): Container =>
+  path.reduce((outer, key) => outer.ensureChild(key, mapCode), document.containers);
 const mapAt = (document: Document, path: readonly string[]): DocumentMap =>
   path.reduce((map, key) => map.map(key), document.root);
 
@@ -50,15 +56,14 @@ export function inverseOf(
   const isCleared = changes === undefined;
   switch (kindName(kind)) {
     case 'register': {
-      const value = parent().get(key);
+      const cell = cellOf(container);
       return () => {
-        const written = parent().get(key);
+        const written = cellOf(container);
         const run = (now: Document): void => {
-          if (!isEqual(parent(now).get(key), written)) return;
-          if (value !== undefined) parent(now).set(key, value);
-          else if (parent(now).kinds(key).length === 1) parent(now).delete(key);
+          const register = containerAt(now, path).ensureChild(key, kind);
+          if (isSameCell(cellOf(register), written)) writeCell(now, register, cell);
         };
-        return [{ value, run }];
+        return [{ value: cell?.value, run }];
       };
     }
     case 'counter': {
@@ -232,11 +237,13 @@ export function inverseOfPresence(
   return {
     run(now) {
       if (present) {
-        if (isEmpty(mapAt(now, path), key)) mapAt(now, path).delete(key);
+        const map = mapAt(now, path);
+        // Beside a register, what a `set` had replaced stays, even if it is empty.
+        const isAlone = kindName(kind) !== 'register' || map.kinds(key).length === 1;
+        if (isAlone && isEmpty(map, key)) map.delete(key);
         return;
       }
-      const map = path.reduce((outer: Container, name) => outer.ensureChild(name, mapCode), now.containers);
-      const container = map.ensureChild(key, kind);
+      const container = containerAt(now, path).ensureChild(key, kind);
       if (!container.present && !kindName(kind).endsWith('register')) now.touch(container);
     },
   };
@@ -245,6 +252,7 @@ export function inverseOfPresence(
 function isEmpty(map: DocumentMap, key: string): boolean {
   const tests: Readonly<Record<string, () => boolean>> = {
     map: () => map.map(key).keys().length === 0,
+    register: () => map.get(key) === undefined,
     list: () => map.list(key).length === 0,
     'or-set': () => map.orSet(key).size === 0,
     counter: () => map.counter(key).value === 0,

@@ -3,84 +3,145 @@
  * still equal is the same object as in the last snapshot, so that views can skip it.
  */
 import { opKey } from '../../crdt/context.ts';
-import type { DocumentMap } from '../../crdt/document/handles/map.ts';
-import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
+import type { Container } from '../../crdt/document/container.ts';
+import { kindName, mapCode } from '../../crdt/document/kinds.ts';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
-import { valueKey, type Value } from '../../crdt/value.ts';
+import type { List } from '../../crdt/list/list.ts';
+import type { ORSet } from '../../crdt/sets/or-set.ts';
+import type { Text } from '../../crdt/text/text.ts';
+import type { Tree } from '../../crdt/tree/tree.ts';
+import { immutable, valueKey, type Value } from '../../crdt/value.ts';
 import { RecordsCache } from './records.ts';
 import { collectionKeys } from './collection-layout.ts';
+import { candidateKeys, keyOf, mapIn, slotOf, type MapView, type Slot } from './slots.ts';
 import type { TreeNode } from './typed.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/**
+ * What is under one key, uncached.
+ * @internal
+ */
+export const snapshotAt = (map: MapView, key: string): unknown => new SnapshotCache().readAt(map, key);
 
 /**
  * The last snapshot of what is under one key, or of the root.
  * @internal
  */
 export class SnapshotCache {
-  #kind = 'map';
+  /** Undefined if the key is absent. */
+  #kind: string | undefined = 'map';
   #value: unknown;
   #isStale = true;
   #children = new Map<string, SnapshotCache>();
+  #size = 0;
   #nodes = new Map<string, TreeNode>();
   #records: RecordsCache | undefined;
 
-  invalidate({ path, kind, changes }: DocumentChange, depth = 0): void {
+  /** `change`: with the stored keys. */
+  invalidate(change: DocumentChange, depth = 0): void {
     this.#isStale = true;
-    const next = path[depth];
-    if (next !== undefined) this.#children.get(next)?.invalidate({ path, kind, changes }, depth + 1);
-    // A key that was deleted and written again has lost its contents without further changes.
-    else if (kind === 'map')
-      for (const change of changes) if ('present' in change) this.#children.get(change.key)?.invalidateAll();
+    const next = change.path[depth];
+    if (next !== undefined) this.#child(next)?.invalidate(change, depth + 1);
+    // A key that was replaced has lost its contents without further changes.
+    else if (change.kind === 'register') this.invalidateAll();
+    else if (change.kind === 'map')
+      for (const one of change.changes) if ('present' in one) this.#child(one.key)?.invalidateAll();
   }
   invalidateAll(): void {
     this.#isStale = true;
     for (const child of this.#children.values()) child.invalidateAll();
   }
-
-  read(map: DocumentMap): unknown {
-    if (!this.#isStale) return this.#value;
-    const children = new Map(map.keys().map(key => [key, this.#children.get(key) ?? new SnapshotCache()]));
-    const entries = [...children].map(([key, child]) => [key, child.#readAt(map, key)] as const);
-    const last = this.#value as Readonly<Record<string, unknown>> | undefined;
-    const isSame =
-      last !== undefined &&
-      children.size === this.#children.size &&
-      entries.every(([key, value]) => this.#children.has(key) && Object.is(last[key], value));
-    if (!isSame) this.#value = Object.freeze(Object.fromEntries(entries));
-    this.#children = children;
-    this.#isStale = false;
-    return this.#value;
+  #child(storedKey: string): SnapshotCache | undefined {
+    const key = keyOf(storedKey);
+    // The list of erased keys bears on all others.
+    if (key === undefined) this.invalidateAll();
+    return key === undefined ? undefined : this.#children.get(key);
   }
 
-  #readAt(map: DocumentMap, key: string): unknown {
-    const value = this.#readStored(map, key) as Readonly<Record<string, unknown>>;
+  read(map: MapView): Fields {
+    if (!this.#isStale) return this.#value as Fields;
+    const children = new Map<string, SnapshotCache>();
+    const entries: [string, unknown][] = [];
+    for (const key of candidateKeys(map)) {
+      const child = this.#children.get(key) ?? new SnapshotCache();
+      const value = child.readAt(map, key);
+      children.set(key, child);
+      if (value !== undefined) entries.push([key, value]);
+    }
+    const last = this.#value as Fields | undefined;
+    const isSame =
+      last !== undefined &&
+      entries.length === this.#size &&
+      entries.every(([key, value]) => Object.hasOwn(last, key) && Object.is(last[key], value));
+    if (!isSame) this.#value = Object.freeze(Object.fromEntries(entries));
+    this.#children = children;
+    this.#size = entries.length;
+    this.#isStale = false;
+    return this.#value as Fields;
+  }
+
+  /** Undefined if the key is absent. */
+  readAt(map: MapView, key: string): unknown {
+    if (this.#isStale) this.#refresh(map, slotOf(map, key));
+    const value = this.#value as Fields;
     const isCollection = this.#kind === 'map' && Array.isArray(value[collectionKeys.order]);
     return isCollection ? (this.#records ??= new RecordsCache()).read(value) : value;
   }
 
-  #readStored(map: DocumentMap, key: string): unknown {
-    if (!this.#isStale) return this.#value;
-    // Of two kinds under one key, every device shows the same one.
-    const [kind = ''] = map.kinds(key);
-    if (kind !== this.#kind) [this.#kind, this.#value] = [kind, undefined];
-    if (kind === 'map') return this.read(map.map(key));
+  #refresh(map: MapView, slot: Slot): void {
+    const { kind, storedKey, base } = slot;
+    if (kind !== this.#kind) {
+      this.#kind = kind;
+      this.#value = undefined;
+      this.#children.clear();
+    }
     const last = this.#value;
-    const items = itemsOf(map, key, kind);
-    if (items !== undefined) this.#value = sharedItems(last as readonly Value[] | undefined, items);
-    else if (kind === 'tree') this.#value = sameOr(last, this.#readTree(map.tree(key)));
-    else this.#value = equalOr(last as Value | undefined, plainOf(map, key, kind));
+    if (kind === kindName(mapCode)) this.read(mapIn(map, slot));
+    else if (kind === 'register') this.#value = equalOr(last as Value | undefined, immutable(base ?? null));
+    else if (kind !== undefined) {
+      const container = map.container?.under(storedKey).find(({ id }) => kindName(id.kind) === kind);
+      this.#value = this.#readLeaf(container as Container, kind, base);
+    }
     this.#isStale = false;
-    return this.#value;
+  }
+
+  /** Null for a kind of a later version. */
+  #readLeaf({ loadedLeaf: leaf }: Container, kind: string, base: Value | undefined): unknown {
+    const last = this.#value;
+    // A value that was only touched has no state yet.
+    const itemsOf = (items: readonly Value[] = []): unknown =>
+      sharedItems(last as readonly Value[] | undefined, items.map(immutable));
+    switch (kind) {
+      case 'list':
+        return itemsOf((leaf as List | undefined)?.toArray());
+      case 'or-set':
+      case 'g-set':
+      case '2p-set':
+      case 'mv-register':
+        return itemsOf((leaf as Pick<ORSet, 'values'> | undefined)?.values());
+      case 'tree':
+        return sameOr(last, leaf === undefined ? [] : this.#readTree(leaf as Tree));
+      case 'counter':
+      case 'g-counter':
+        return ((leaf as { readonly value: number } | undefined)?.value ?? 0) + Number(base ?? 0);
+      case 'text':
+        return (leaf as Text | undefined)?.toString() ?? '';
+      default:
+        return null;
+    }
   }
 
   /** Children before their parents, without recursion: a tree may be thousands of levels deep. */
-  #readTree(tree: DocumentTree): TreeNode[] {
+  #readTree(tree: Tree): TreeNode[] {
     const nodes = new Map<string, TreeNode>();
     const levels: TreeNode[][] = [];
-    for (const { id, depth } of [...tree.walk()].reverse()) {
+    for (const { id, depth } of [...tree.walk('root')].reverse()) {
       const name = opKey(id);
       const last = this.#nodes.get(name);
       const children = sameOr(last?.children, (levels[depth + 1] ?? []).reverse());
-      const values = equalOr(last?.values, Object.freeze(Object.fromEntries(tree.values(id))));
+      const stored = [...tree.values(id)].map(([key, value]) => [key, immutable(value)] as const);
+      const values = equalOr(last?.values, Object.freeze(Object.fromEntries(stored)));
       const isSame = last?.children === children && last.values === values;
       const node = isSame
         ? last
@@ -91,39 +152,6 @@ export class SnapshotCache {
     }
     this.#nodes = nodes;
     return (levels[0] ?? []).reverse();
-  }
-}
-
-function itemsOf(map: DocumentMap, key: string, kind: string): readonly Value[] | undefined {
-  switch (kind) {
-    case 'list':
-      return map.list(key).toArray();
-    case 'or-set':
-      return map.orSet(key).values();
-    case 'g-set':
-      return map.gSet(key).values();
-    case '2p-set':
-      return map.twoPhaseSet(key).values();
-    case 'mv-register':
-      return map.mvRegister(key).values();
-    default:
-      return undefined;
-  }
-}
-
-/** Null for a kind of a later version. */
-function plainOf(map: DocumentMap, key: string, kind: string): Value {
-  switch (kind) {
-    case 'register':
-      return map.get(key) ?? null;
-    case 'counter':
-      return map.counter(key).value;
-    case 'g-counter':
-      return map.gCounter(key).value;
-    case 'text':
-      return map.text(key).toString();
-    default:
-      return null;
   }
 }
 

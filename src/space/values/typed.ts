@@ -76,19 +76,18 @@ export type SetAt<Shape, Name> = unknown extends Shape ? DocumentSet : TypedSet<
 export type TreeAt<Shape, Name> = unknown extends Shape ? DocumentTree : TypedTree<ValuesOf<At<Shape, Name>>>;
 
 /**
- * A `DocumentMap` whose keys and values are those of `Shape`. Use one kind for each key: `set(key, …)` and
- * `map(key)` are two values, of which a snapshot shows one. An edit inside a map that someone deletes meanwhile
- * brings back only what it wrote. For records, use `document.collection`.
+ * A `DocumentMap` whose keys and values are those of `Shape`. A key holds what was last written, and an edit
+ * of another kind throws a `TypeError`. Deleting a key wins over concurrent edits below it.
  */
 export interface TypedMap<Shape> extends Pick<
   DocumentMap,
   'path' | 'present' | 'keys' | 'has' | 'delete' | 'toJSON'
 > {
-  /** The plain value under `key`. */
+  /** What is under `key`, as in a snapshot. */
   get<Key extends string & keyof Shape>(key: Key): Frozen<Shape[Key]> | undefined;
-  /** Writes a plain value as a whole. Of concurrent writes, the last one wins. `map(key)` does not edit it. */
+  /** Replaces whatever is under `key`. Of concurrent writes, one wins whole. */
   set<Key extends string & keyof Shape>(key: Key, value: Frozen<Exclude<Shape[Key], undefined>>): Edited;
-  /** The map under `key`, whose own keys merge separately. It hides an object that `set` has written there. */
+  /** The map under `key`, whose own keys merge separately. It also edits an object that `set` has written there. */
   map<Key extends NameOf<Shape, 'map'>>(key: Key): TypedMap<At<Shape, Key>>;
   /** The list under `key`. */
   list<Key extends NameOf<Shape, 'list'>>(key: Key): TypedList<ItemOf<At<Shape, Key>>>;

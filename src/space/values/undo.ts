@@ -1,6 +1,6 @@
 /** The undo and redo stacks of a document: one entry for each local transaction, or for each gesture. */
 import type { OpId } from '../../crdt/context.ts';
-import type { Document, LocalEdit } from '../../crdt/document/document.ts';
+import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
 import { valueKey } from '../../crdt/value.ts';
 import { inverseOf, inverseOfPresence, type Step } from './inverse.ts';
@@ -35,10 +35,9 @@ export class UndoStacks {
     return this.#stacks[direction].length > 0;
   }
 
-  /** From now on, the document's local edits go into the open entry. `admit` may throw to refuse one. */
-  record(document: Document, admit: (edit: LocalEdit) => void): void {
+  /** From now on, the document's local edits go into the open entry. */
+  record(document: Document): void {
     document.recorder = edit => {
-      admit(edit);
       if (!this.#isRecording) return edit.run();
       this.#hasRecorded = true;
       const inverse = inverseOf(document, edit, this.#successors);

@@ -148,7 +148,7 @@ test(
     eli.text.insert(0, 'Eli ');
     await expect.poll(bo.shown, soon).toBe('Eli Ana Bo');
     await eli.space.close();
-    const alone = await open('ana', { link, signaling: [] });
+    const alone = await open('ana', { link, signaling: [], autoReopen: false });
     expect(await alone.space.locks.lock({ stay, name: 'Ana' })).toEqual({ ok: true });
     await expect.poll(() => alone.provider.mustReopen, soon).toBe(true);
     await alone.space.close();

@@ -1,10 +1,10 @@
 /** Carries and stores a `Y.Doc` in a space. */
+import { checkKnown } from '../../base/arguments.ts';
 import { Awareness } from 'y-protocols/awareness';
 import type { Doc } from 'yjs';
 import { utf8 } from '../../base/bytes.ts';
 import type { Space } from '../space.ts';
 import type { SpaceStatus } from '../status.ts';
-import { warnOfUnknown } from '../warnings.ts';
 import { shareAwareness } from './awareness.ts';
 import { StoredDoc } from './stored-doc.ts';
 import { namedDocumentIdOf } from '../names.ts';
@@ -45,7 +45,7 @@ function checkArguments(roomName: unknown, doc: Doc, options: Partial<ProviderOp
     throw new TypeError(`roomName must be a string of at most ${String(roomBytesMax)} bytes`);
   if (typeof options?.space?.document !== 'function')
     throw new TypeError('options.space must be an open space: { space: await openSpace(…) }');
-  warnOfUnknown('PeerloomProvider', options, ['space', 'awareness', 'batchMs']);
+  checkKnown('PeerloomProvider', options, ['space', 'awareness', 'batchMs']);
   const { batchMs = 0 } = options;
   if (!Number.isFinite(batchMs) || batchMs < 0) throw new RangeError('batchMs must be a number, 0 or more');
   if (outdated.has(doc))

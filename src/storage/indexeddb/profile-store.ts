@@ -41,6 +41,10 @@ export interface SpaceRecord {
   readonly losses?: number;
   /** The servers that the last invitation has named in its query, if any has. */
   readonly named?: readonly string[];
+  /** For the library: its `space.link`, the names that open it, and the name that presence shows. */
+  readonly link?: string;
+  readonly names?: readonly string[];
+  readonly ownName?: string;
 }
 
 export interface LastPositionRecord {
@@ -186,6 +190,23 @@ export class ProfileStore {
       keyring: changed(space),
     });
     return (await this.#change(spaceId, change, 'strict')) as ReturnType<typeof change>;
+  }
+  async update(spaceId: SpaceId, fields: Pick<SpaceRecord, 'link' | 'ownName'>): Promise<void> {
+    await this.#change(spaceId, before => before && { ...before, ...fields }, 'strict');
+  }
+  /** Gives a known space this name, unless another has it. Resolves with the one that has it now. */
+  claimName(name: string, spaceId: SpaceId): Promise<SpaceId> {
+    return this.#connection.use(async database => {
+      const transaction = database.transaction('spaces', 'readwrite', { durability: 'strict' });
+      const spaces = await transaction.store.getAll();
+      const owner = spaces.find(({ names }) => names?.includes(name));
+      const space = spaces.find(one => one.spaceId === spaceId);
+      const named = owner === undefined && space && { ...space, names: [...(space.names ?? []), name] };
+      if (named) await transaction.store.put(named, spaceId);
+      await transaction.done;
+      if (named) storeAside(named);
+      return owner?.spaceId ?? spaceId;
+    });
   }
   /** For a space that was never open here. */
   async beginAt(spaceId: SpaceId, incarnation: number): Promise<void> {

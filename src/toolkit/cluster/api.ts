@@ -124,6 +124,8 @@ export interface ClusterOptions<Protocol extends ProtocolName = ProtocolName> {
   /** For `2pc` and `3pc`: turns TrueTime on. Most members' clocks must be right to within this. */
   readonly clockErrorMs?: number;
   readonly onEvent?: (event: ClusterEvent) => void;
+  /** In Node: as the option of `openSpace`, for this member alone. Without it, a copied folder does not start. */
+  readonly moved?: boolean;
   /** Aborts the joining. */
   readonly signal?: AbortSignal | undefined;
 }

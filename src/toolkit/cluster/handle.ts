@@ -2,6 +2,7 @@
  * What a program holds of a member. It drops the protocol's state machines and their data when the member
  * stops.
  */
+import { checkKnown } from '../../base/arguments.ts';
 import { assert } from '../../base/assert.ts';
 import type { Member, Role } from './api.ts';
 import type { Host } from './host.ts';
@@ -37,7 +38,10 @@ export function handleOf<Store extends object>(host: Host, started: Running<Stor
       const { prefix = '' } = options;
       if (typeof options !== 'object' || typeof prefix !== 'string')
         throw new TypeError('keys() takes { prefix, signal }, where prefix is a string');
-      const keys = await host.call(options, signal => current().keys(prefix && checkedKey(prefix), signal));
+      checkKnown('keys()', options, ['prefix', 'signal']);
+      const keys = await host.call({ signal: options.signal }, signal =>
+        current().keys(prefix && checkedKey(prefix), signal),
+      );
       return [...keys].filter(key => key.startsWith(prefix)).sort();
     },
     localCopy: () => new Map([...current().localCopy()].map(([key, bytes]) => [key, decodeValue(bytes)])),

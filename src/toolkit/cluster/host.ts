@@ -2,6 +2,7 @@
  * One member of a cluster. It gives cores (the protocols' pure state machines) what they ask for: links, a
  * disk, timers and signatures. It knows no protocol; protocols/table.ts has those.
  */
+import { checkKnown, signalOf } from '../../base/arguments.ts';
 import { concatBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { Listeners } from '../../base/listeners.ts';
@@ -191,11 +192,13 @@ export class Host {
     keys: readonly string[] = [],
   ): Promise<T> {
     if (options instanceof AbortSignal) throw new TypeError('pass a signal as { signal }');
+    checkKnown('a call of a cluster', options ?? {}, ['signal']);
     this.checkOpen(options?.signal);
     return this.#queue.add(work, options?.signal, keys);
   }
   /** The signal that bounds a call that asks no core, and so needs no place in the queue. */
-  deadline({ signal }: CallOptions = {}): AbortSignal {
+  deadline(options: CallOptions = {}): AbortSignal {
+    const signal = signalOf('a call of a cluster', options);
     return signal ?? AbortSignal.timeout(timeoutsPerCall * this.settings.timeoutMs);
   }
   checkOpen(signal?: AbortSignal): void {

@@ -37,5 +37,5 @@ export async function joinCluster<Protocol extends ProtocolName>(
   const environment = environmentOf(space);
   const { dataDir } = environment;
   if (dataDir === undefined) throw new TypeError('joinCluster() needs a space that was opened in a folder');
-  return join(environment, options, name => openMemberStorage(dataDir, name));
+  return join(environment, options, name => openMemberStorage(dataDir, name, options.moved));
 }

@@ -37,7 +37,9 @@ async function readAndWriteOn(
     expect(await once(child, 'exit')).toEqual([null, 'SIGKILL']);
   }
   const link = releasedFragment(commit, 'cluster');
-  const spaces = await Promise.all(['1', '2', '3', '4'].map(device => open(device, { link, store: false })));
+  const spaces = await Promise.all(
+    ['1', '2', '3', '4'].map(device => open(device, { link, store: false, moved: true })),
+  );
   for (const space of spaces) await expect.poll(() => space.status.peers, soon).toBe(3);
 
   for (const protocol of protocols) {

@@ -1,10 +1,12 @@
 /** A member's options, checked, and the hash by which members compare them. */
+import { checkKnown, checkType } from '../../base/arguments.ts';
 import type { ClusterOptions } from './api.ts';
 import { hashOf, type StoredRoster } from './roster.ts';
 import { sizeMax } from './wire.ts';
 
 export type Settings = ClusterOptions & { readonly timeoutMs: number };
 
+const optionNames = 'name protocol size member timeoutMs quorum clockErrorMs onEvent moved signal'.split(' ');
 const timeoutMsMin = 100;
 const timeoutMsMax = 600_000;
 
@@ -30,6 +32,8 @@ export function foundingTimeoutOf(
 }
 
 export function settingsOf(options: ClusterOptions, protocolNames: readonly string[]): Settings {
+  checkKnown('joinCluster()', options, optionNames);
+  checkType('moved', options.moved ?? false, 'boolean');
   const { name, protocol, size, member, timeoutMs = 2000, quorum, clockErrorMs } = options;
   if (typeof name !== 'string' || !/^[a-z0-9-]{1,64}$/.test(name))
     throw new TypeError(`name has 1 to 64 of a-z, 0-9 and hyphens; got ${JSON.stringify(name)}`);
@@ -40,6 +44,7 @@ export function settingsOf(options: ClusterOptions, protocolNames: readonly stri
   checkRange('timeoutMs', timeoutMs, timeoutMsMin, timeoutMsMax);
   if (quorum !== undefined) {
     if (protocol !== 'quorum') throw new TypeError(`the option quorum does not apply to ${protocol}`);
+    checkKnown('the option quorum', quorum, ['n', 'r', 'w']);
     for (const field of ['n', 'r', 'w'] as const)
       checkRange(`quorum.${field}`, quorum[field], 1, field === 'n' ? size : quorum.n);
   }

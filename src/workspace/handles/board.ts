@@ -26,6 +26,7 @@ import {
   moveColumn,
   readBoard,
   setCardValue,
+  tagsLengthMax,
   type Board,
   withComments,
 } from '../model/board.ts';
@@ -242,6 +243,7 @@ function checkCard(fields: Partial<CardFields>): void {
   checkText('title', title);
   checkText('note', note, noteLengthMax);
   checkTexts('tags', tags);
+  checkText('all tags together', tags.join(', '), tagsLengthMax);
   checkTexts('people', people);
   for (const { key, type } of cardValues) {
     const value = fields[key];

@@ -25,6 +25,8 @@ import {
 } from './card-values.ts';
 
 export const boardTree = 'board';
+/** All tags of a card, as one line with commas. */
+export const tagsLengthMax = 2000;
 export const defaultColumns = ['To do', 'Doing', 'Done'] as const;
 
 export interface Card extends CardValues {

@@ -26,6 +26,7 @@ import {
   isSamePerson,
   moveCard,
   setCardValue,
+  tagsLengthMax,
   type Board,
   type Card,
   type Column,
@@ -39,7 +40,6 @@ import { withoutMarks } from './card-face.ts';
 import { nameOf } from '../../../ui/names.ts';
 
 const strings = all.opened;
-const tagsLengthMax = 2000;
 
 @customElement('ws-card')
 export class WsCard extends LitElement {

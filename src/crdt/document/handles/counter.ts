@@ -30,7 +30,7 @@ export class DocumentCounter extends Handle {
       );
     return this.edit(
       () => (amount === 0 ? [] : this.#counter.localAdd(amount)),
-      () => [{ value: this.value }],
+      () => [{ value: this.#counter.value }],
     );
   }
 }

@@ -12,25 +12,69 @@ import { pathOf, type DocumentBatch } from '../messages.ts';
 /** An edit inside a transaction is part of the batch that the transaction returns. */
 export type Edited = DocumentBatch | undefined;
 
-export abstract class Handle {
-  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
-  readonly [Symbol.toStringTag] = 'DocumentValue';
-  protected readonly document: Document;
-  protected readonly container: Container;
+/**
+ * Leads a handle to its value. A space has its own, which finds the present value for each call.
+ * @internal
+ */
+export interface Binding {
+  readonly document: Document;
+  readonly container: Container;
+  readonly path: readonly string[];
+  readonly present: boolean;
+  /** Runs `edits` in the open transaction, or else in a new one. May throw to refuse them. */
+  transact(edits: () => void): Edited;
+}
+
+/**
+ * Stays with one container of one document.
+ * @internal
+ */
+export class FixedBinding implements Binding {
+  readonly document: Document;
+  readonly container: Container;
 
   constructor(document: Document, container: Container) {
     this.document = document;
     this.container = container;
   }
 
-  /** The keys that lead here. */
   get path(): readonly string[] {
     return pathOf(this.container.id);
+  }
+  get present(): boolean {
+    return this.container.present;
+  }
+  transact(edits: () => void): Edited {
+    return this.document.transact(edits);
+  }
+}
+
+export abstract class Handle {
+  /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
+  readonly [Symbol.toStringTag] = 'DocumentValue';
+  /** @internal */
+  protected readonly binding: Binding;
+
+  /** @internal */
+  constructor(binding: Binding) {
+    this.binding = binding;
+  }
+
+  protected get document(): Document {
+    return this.binding.document;
+  }
+  protected get container(): Container {
+    return this.binding.container;
+  }
+
+  /** The keys that lead here. */
+  get path(): readonly string[] {
+    return this.binding.path;
   }
 
   /** Whether there is an edit, here or further inside, that nobody has removed. */
   get present(): boolean {
-    return this.container.present;
+    return this.binding.present;
   }
 
   /** Its content as plain data. */
@@ -48,7 +92,7 @@ export abstract class Handle {
 
   /** Lets the value take an edit. `changes` are only computed if somebody listens. */
   protected edit(run: () => readonly LeafOp[], changes: () => readonly LeafChange[]): Edited {
-    return this.document.edit(this.container, run, changes);
+    return this.binding.transact(() => this.document.edit(this.container, run, changes));
   }
 
   /**
@@ -56,7 +100,7 @@ export abstract class Handle {
    * them present.
    */
   protected editOrTouch(run: () => readonly LeafOp[], changes: () => readonly LeafChange[]): Edited {
-    return this.document.join(() => {
+    return this.binding.transact(() => {
       let taken = 0;
       this.edit(() => {
         const ops = run();

@@ -1,3 +1,4 @@
+import { checkArgumentCount } from '../../../base/arguments.ts';
 import type { OpId } from '../../context.ts';
 import type { List } from '../../list/list.ts';
 import type { ListChange } from '../../list/messages.ts';
@@ -58,6 +59,7 @@ export class DocumentList extends Handle {
 
   /** Takes the element at `from` out and puts it back in, so that it ends at `to`. */
   move(from: number, to: number): Edited {
+    checkArgumentCount('list.move(from, to)', arguments, 2);
     return this.edit(
       () => this.#list.localMove(from, to),
       (): readonly ListChange[] => [{ type: 'move', from, to }],

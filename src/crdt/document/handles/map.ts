@@ -1,3 +1,4 @@
+import { checkArgumentCount } from '../../../base/arguments.ts';
 import { assert } from '../../../base/assert.ts';
 import { mapDepthMax, mapKeyBytesMax } from '../../../base/limits.ts';
 import type { MapOp } from '../../map/messages.ts';
@@ -19,7 +20,7 @@ import {
   twoPhaseSetKind,
 } from '../kinds.ts';
 import { DocumentCounter, DocumentGCounter } from './counter.ts';
-import { Handle, type Edited } from './handle.ts';
+import { FixedBinding, Handle, type Binding, type Edited } from './handle.ts';
 import { DocumentList } from './list.ts';
 import { DocumentMVRegister, DocumentRegister } from './registers.ts';
 import { DocumentGSet, DocumentSet, DocumentTwoPhaseSet } from './sets.ts';
@@ -66,23 +67,27 @@ const getters: Readonly<
  */
 export class DocumentMap extends Handle {
   text(key: string): DocumentText {
-    return new DocumentText(this.document, this.#child(key, textKind.code));
+    checkArgumentCount('map.text(key)', arguments, 1);
+    return new DocumentText(this.bindingOf(key, textKind.code));
   }
 
   register(key: string): DocumentRegister {
-    return new DocumentRegister(this.document, this.#child(key, registerKind.code));
+    return new DocumentRegister(this.bindingOf(key, registerKind.code));
   }
 
   mvRegister(key: string): DocumentMVRegister {
-    return new DocumentMVRegister(this.document, this.#child(key, mvRegisterKind.code));
+    checkArgumentCount('map.mvRegister(key)', arguments, 1);
+    return new DocumentMVRegister(this.bindingOf(key, mvRegisterKind.code));
   }
 
   list(key: string): DocumentList {
-    return new DocumentList(this.document, this.#child(key, listKind.code));
+    checkArgumentCount('map.list(key)', arguments, 1);
+    return new DocumentList(this.bindingOf(key, listKind.code));
   }
 
   tree(key: string): DocumentTree {
-    return new DocumentTree(this.document, this.#child(key, treeKind.code));
+    checkArgumentCount('map.tree(key)', arguments, 1);
+    return new DocumentTree(this.bindingOf(key, treeKind.code));
   }
 
   /** The value of the register under `key`. */
@@ -97,27 +102,31 @@ export class DocumentMap extends Handle {
 
   /** A set of plain values that come and go: an OR-Set. */
   orSet(key: string): DocumentSet {
-    return new DocumentSet(this.document, this.#child(key, setKind.code));
+    checkArgumentCount('map.orSet(key)', arguments, 1);
+    return new DocumentSet(this.bindingOf(key, setKind.code));
   }
 
   gSet(key: string): DocumentGSet {
-    return new DocumentGSet(this.document, this.#child(key, gSetKind.code));
+    checkArgumentCount('map.gSet(key)', arguments, 1);
+    return new DocumentGSet(this.bindingOf(key, gSetKind.code));
   }
 
   twoPhaseSet(key: string): DocumentTwoPhaseSet {
-    return new DocumentTwoPhaseSet(this.document, this.#child(key, twoPhaseSetKind.code));
+    checkArgumentCount('map.twoPhaseSet(key)', arguments, 1);
+    return new DocumentTwoPhaseSet(this.bindingOf(key, twoPhaseSetKind.code));
   }
 
   gCounter(key: string): DocumentGCounter {
-    return new DocumentGCounter(this.document, this.#child(key, gCounterKind.code));
+    checkArgumentCount('map.gCounter(key)', arguments, 1);
+    return new DocumentGCounter(this.bindingOf(key, gCounterKind.code));
   }
 
   counter(key: string): DocumentCounter {
-    return new DocumentCounter(this.document, this.#child(key, counterKind.code));
+    return new DocumentCounter(this.bindingOf(key, counterKind.code));
   }
 
   map(key: string): DocumentMap {
-    return new DocumentMap(this.document, this.#child(key, mapCode));
+    return new DocumentMap(this.bindingOf(key, mapCode));
   }
 
   /** The keys under which something is present, in the order of their code units. */
@@ -152,7 +161,8 @@ export class DocumentMap extends Handle {
 
   /** Makes an empty map present under `key`. For all other values, an edit does that. */
   touch(key: string): Edited {
-    return this.document.touch(this.#child(key, mapCode));
+    const inner = this.bindingOf(key, mapCode);
+    return inner.transact(() => this.document.touch(inner.container));
   }
 
   /**
@@ -161,7 +171,7 @@ export class DocumentMap extends Handle {
    */
   delete(key: string): Edited {
     if (!this.has(key)) return undefined;
-    return this.document.join(() => {
+    return this.document.transact(() => {
       for (const child of this.container.under(key)) {
         this.document.rollback.willRemove(child);
         this.#clear(child);
@@ -184,9 +194,10 @@ export class DocumentMap extends Handle {
     }
   }
 
-  #child(key: string, kind: number): Container {
+  /** @internal */
+  protected bindingOf(key: string, kind: number): Binding {
     assert(typeof key === 'string' && isKey(key), keyRule);
     assert(this.path.length < mapDepthMax, depthRule);
-    return this.container.ensureChild(key, kind);
+    return new FixedBinding(this.document, this.container.ensureChild(key, kind));
   }
 }

@@ -1,3 +1,4 @@
+import { checkArgumentCount } from '../../../base/arguments.ts';
 import type { GSet } from '../../sets/g-set.ts';
 import type { ORSet } from '../../sets/or-set.ts';
 import type { TwoPhaseSet } from '../../sets/two-phase-set.ts';
@@ -35,6 +36,7 @@ export class DocumentSet extends ReadableSet {
   }
 
   add(value: Value): Edited {
+    checkArgumentCount('set.add(value)', arguments, 1);
     const had = this.has(value);
     return this.edit(
       () => this.set.localAdd(value),
@@ -44,6 +46,7 @@ export class DocumentSet extends ReadableSet {
 
   /** Does nothing if `value` is not here. */
   remove(value: Value): Edited {
+    checkArgumentCount('set.remove(value)', arguments, 1);
     return this.edit(
       () => this.set.localRemove(value),
       () => [{ type: 'removed', value }],
@@ -59,6 +62,7 @@ export class DocumentGSet extends ReadableSet {
 
   /** Does nothing if `value` is already here. */
   add(value: Value): Edited {
+    checkArgumentCount('set.add(value)', arguments, 1);
     return this.editOrTouch(
       () => this.set.localAdd(value),
       () => [{ type: 'added', value }],
@@ -79,6 +83,7 @@ export class DocumentTwoPhaseSet extends ReadableSet {
 
   /** Does nothing if `value` is already here or was removed. */
   add(value: Value): Edited {
+    checkArgumentCount('set.add(value)', arguments, 1);
     return this.editOrTouch(
       () => this.set.localAdd(value),
       () => [{ type: 'added', value }],
@@ -87,6 +92,7 @@ export class DocumentTwoPhaseSet extends ReadableSet {
 
   /** Does nothing if `value` is not here. */
   remove(value: Value): Edited {
+    checkArgumentCount('set.remove(value)', arguments, 1);
     return this.edit(
       () => this.set.localRemove(value),
       () => [{ type: 'removed', value }],

@@ -1,3 +1,4 @@
+import { checkArgumentCount } from '../../../base/arguments.ts';
 import type { Expand } from '../../text/expand.ts';
 import type { MarkedText } from '../../text/marked-text.ts';
 import type { MarkSet, MarkSpan } from '../../text/marks.ts';
@@ -34,6 +35,7 @@ export class DocumentText extends Handle {
 
   /** Inserts at `0 <= position <= length`. Inside a surrogate pair, it inserts before the pair. */
   insert(position: number, text: string): Edited {
+    checkArgumentCount('text.insert(position, text)', arguments, 2);
     return this.editText(position, value => value.localInsert(position, text));
   }
 
@@ -47,7 +49,7 @@ export class DocumentText extends Handle {
 
   /** @internal Makes an empty text present. */
   touch(): Edited {
-    return this.document.touch(this.container);
+    return this.binding.transact(() => this.document.touch(this.container));
   }
 
   /** Marks `[from, to)` with `value` under `name` (Peritext); null removes the mark. */

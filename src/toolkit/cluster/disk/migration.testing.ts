@@ -9,7 +9,7 @@ const [dataDir = '', step] = process.argv.slice(2);
 /** Garbage collection would close their files. */
 const opened = new Set<unknown>();
 for (const name of readdirSync(join(dataDir, 'clusters'))) {
-  const storage = (await openMemberStorage(dataDir, name))!;
+  const storage = (await openMemberStorage(dataDir, name, true))!;
   opened.add(storage);
   await new Promise<void>(reached => {
     const hang = () => new Promise<never>(() => reached());

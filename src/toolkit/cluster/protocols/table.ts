@@ -22,7 +22,6 @@ import { casPaxos, replicatedLog, type LogDriver } from './consensus.ts';
 import { primaryBackup, quorumStore } from './replication.ts';
 
 const hash = (bytes: Uint8Array): Uint8Array => nobleCrypto.sha256(bytes);
-const signedRequests = { version: 2 } as const;
 
 /** Members compare the digests of their snapshots, so this is part of the protocol. */
 const byzantineSnapshotEvery = 1000;
@@ -61,7 +60,7 @@ export const protocols: { readonly [Name in ProtocolName]: (host: Host) => Runni
   zab: host => withLeader(host, zab, History, history => history.snapshot),
   caspaxos: casPaxos,
   tendermint(host) {
-    const kind = tendermint(hash, () => host.members, signedRequests);
+    const kind = tendermint(hash, () => host.members);
     return replicatedLog(host, {
       kind,
       format: decisionFormat(logFormat(host, kind, MemoryChain, chain => chain.snapshot?.height ?? 0)),
@@ -70,7 +69,7 @@ export const protocols: { readonly [Name in ProtocolName]: (host: Host) => Runni
     });
   },
   pbft(host) {
-    const kind = pbft(hash, host.members, signedRequests);
+    const kind = pbft(hash, host.members);
     const stableHeight = (log: PbftLog) => Math.min(log.snapshot?.height ?? 0, log.stable.sequence);
     return replicatedLog(host, {
       kind,

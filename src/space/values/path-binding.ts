@@ -1,0 +1,145 @@
+/**
+ * Binds a handle to a path. A key change replaces the document, and a `set` the containers under a key, so each
+ * call looks its value up again.
+ */
+import type { Container } from '../../crdt/document/container.ts';
+import { Document } from '../../crdt/document/document.ts';
+import type { Binding } from '../../crdt/document/handles/handle.ts';
+import { kindName, mapCode } from '../../crdt/document/kinds.ts';
+import { logContext } from '../../crdt/log-context.ts';
+import type { Value } from '../../crdt/value.ts';
+import { collectionKeys } from './collection-layout.ts';
+import { keysOf, kindsFor, mapIn, slotOf, type MapView, type Slot } from './slots.ts';
+
+/** @internal */
+export interface ValuesHost {
+  toJSON(): unknown;
+  /** A key change replaces it. */
+  document(): Document;
+  /** Runs `edits` in the open transaction, or else in a new one. */
+  edit(edits: () => void): void;
+}
+
+const reservedKeys: readonly string[] = Object.values(collectionKeys);
+
+/** @internal */
+export class PathBinding implements Binding {
+  readonly path: readonly string[];
+  /** Not private, so that a test runner's `toEqual` finds its `content`, and tells handles apart. */
+  readonly host: ValuesHost;
+  /** Undefined for the root. */
+  readonly #parent: PathBinding | undefined;
+  readonly #key: string;
+  readonly #kind: number;
+  #copy: { readonly base: Value; readonly container: Container } | undefined;
+
+  constructor(host: ValuesHost, parent?: PathBinding, key = '', kind = mapCode) {
+    this.path = Object.freeze(parent === undefined ? [] : [...parent.path, key]);
+    this.host = host;
+    this.#parent = parent;
+    this.#key = key;
+    this.#kind = kind;
+  }
+
+  child(key: string, kind: number): PathBinding {
+    return new PathBinding(this.host, this, key, kind);
+  }
+
+  get document(): Document {
+    return this.host.document();
+  }
+
+  /** For a map. */
+  get view(): MapView {
+    if (this.#parent === undefined) return { container: this.document.containers, fields: undefined };
+    const around = this.#parent.view;
+    return mapIn(around, slotOf(around, this.#key));
+  }
+
+  /** Not for the root. */
+  get slot(): Slot {
+    return slotOf((this.#parent as PathBinding).view, this.#key);
+  }
+
+  get container(): Container {
+    if (this.#parent === undefined) return this.document.containers;
+    const { storedKey, base } = this.slot;
+    return this.#copyOf(base) ?? this.#parent.container.ensureChild(storedKey, this.#kind);
+  }
+
+  /** A plain array or string can be read through a handle, although it cannot be edited through one. */
+  #copyOf(base: Value | undefined): Container | undefined {
+    if (base === undefined || kindsFor(base).length > 0) return undefined;
+    if (this.#copy?.base === base) return this.#copy.container;
+    const kind = kindName(this.#kind);
+    const isItems = Array.isArray(base) && (kind === 'list' || kind === 'or-set');
+    if (!isItems && !(typeof base === 'string' && kind === 'text')) return undefined;
+    const context = logContext('0'.repeat(32), () => 0);
+    const copy = new Document(context, { history: false });
+    if (typeof base === 'string') copy.text('').insert(0, base);
+    else
+      for (const item of base as readonly Value[])
+        if (kind === 'list') copy.list('').push(item);
+        else copy.orSet('').add(item);
+    this.#copy = { base, container: copy.containers.ensureChild('', this.#kind) };
+    return this.#copy.container;
+  }
+
+  get present(): boolean {
+    return this.container.present || (this.#parent !== undefined && this.#fitsBase(this.slot));
+  }
+
+  #fitsBase({ kind, base }: Slot): boolean {
+    return kind === 'register' && kindsFor(base ?? null).includes(kindName(this.#kind));
+  }
+
+  transact(edits: () => void): undefined {
+    this.host.edit(() => {
+      this.#checkKinds();
+      edits();
+    });
+  }
+
+  /** For a map: runs `edits`, which replace what is under `key`. */
+  replace(key: string, edits: () => void): undefined {
+    this.transact(() => {
+      this.#checkKey(this.view, key);
+      edits();
+    });
+  }
+
+  /** Throws unless every key on the path holds nothing, or the kind that the path takes it for. */
+  #checkKinds(): MapView {
+    if (this.#parent === undefined) return this.view;
+    const around = this.#parent.#checkKinds();
+    this.#parent.#checkKey(around, this.#key);
+    const slot = slotOf(around, this.#key);
+    const wanted = kindName(this.#kind);
+    if (slot.kind === undefined || slot.kind === wanted || this.#fitsBase(slot)) return mapIn(around, slot);
+    const isPlain = slot.kind === 'register';
+    const held = isPlain ? `a plain ${typeName(slot.base)}` : `a value of the kind ${slot.kind}`;
+    const remedy = this.path.length === 1 ? 'use another name' : 'delete the key first';
+    throw new TypeError(
+      `${JSON.stringify(this.path)} holds ${held}, which cannot be edited as the kind ${wanted}; ${isPlain ? 'write the new value with set()' : 'edit it as what it is'}, or ${remedy}`,
+    );
+  }
+
+  /** A collection is stored as a map, and would hide that map's own keys. */
+  #checkKey(map: MapView, key: string): void {
+    if (this.#parent === undefined) return;
+    const isCollection = map.container?.under(collectionKeys.order).some(one => one.present) === true;
+    if (isCollection === reservedKeys.includes(key)) return;
+    if (isCollection)
+      throw new TypeError(`${JSON.stringify(this.path)} holds a collection; edit it through collection()`);
+    if (keysOf(map).some(other => !reservedKeys.includes(other)))
+      throw new TypeError(
+        `${JSON.stringify(this.path)} holds a map, which cannot be edited as a collection; use map(), or another name`,
+      );
+  }
+}
+
+function typeName(value: Value | undefined): string {
+  if (value === null) return 'null';
+  if (value instanceof Uint8Array) return 'Uint8Array';
+  return Array.isArray(value) ? 'array' : typeof value;
+}

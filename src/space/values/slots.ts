@@ -1,0 +1,142 @@
+/**
+ * What each key of a space's map shows, read from the containers that store it.
+ *
+ * Emptying a key, as a bare document does, leaves the part that somebody edits meanwhile (DOC5). Here `set` and
+ * `delete` empty nothing. They point the key at a new generation (cells.ts), and concurrent edits land in the
+ * old one, where an undo finds them. SPEC.md has the rules.
+ */
+import { toHex, utf8 } from '../../base/bytes.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { Container } from '../../crdt/document/container.ts';
+import { kindName, mapCode, registerKind } from '../../crdt/document/kinds.ts';
+import type { Value } from '../../crdt/value.ts';
+import { cellOf, type Cell } from './cells.ts';
+
+type Fields = Readonly<Record<string, Value>>;
+
+/**
+ * A map: the object that `set` has stored, if any, and the edits on top of it.
+ * @internal
+ */
+export interface MapView {
+  readonly container: Container | undefined;
+  readonly fields: Fields | undefined;
+}
+
+/** @internal */
+export interface Slot {
+  /** The stored key of the containers that take its edits. */
+  readonly storedKey: string;
+  /** The plain value that those edits start from. */
+  readonly base: Value | undefined;
+  /** The name of the kind that it shows; `register` for an unedited plain value. Undefined if it is absent. */
+  readonly kind: string | undefined;
+  readonly cell: Cell | undefined;
+}
+
+/** Stored keys that begin with this are not a program's. Never change it. */
+export const reservedPrefix = '\0\0';
+/** A map from the hash of each deleted key that an erasure has removed to its generation. */
+export const erasedKeysKey = `${reservedPrefix}erased`;
+
+export const hashOfKey = (key: string): string => toHex(nobleCrypto.sha256(utf8(key)).subarray(0, 12));
+
+export const storedKeyOf = (key: string, generation: string): string =>
+  `${reservedPrefix}${generation}:${key}`;
+
+/** The program's key to which a stored one belongs. */
+export function keyOf(storedKey: string): string | undefined {
+  if (!storedKey.startsWith(reservedPrefix)) return storedKey;
+  const colon = storedKey.indexOf(':');
+  return colon < 0 ? undefined : storedKey.slice(colon + 1);
+}
+
+const isFields = (value: Value | undefined): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
+
+const arrayKinds = ['2p-set', 'g-set', 'list', 'mv-register', 'or-set', 'tree'];
+
+/**
+ * The kinds whose edits can start from a plain value. Items and characters have no ids there, so two devices
+ * could not agree on what they edit: only an empty array or string will do.
+ */
+export function kindsFor(base: Value): readonly string[] {
+  if (isFields(base)) return ['map'];
+  if (Number.isSafeInteger(base)) return base === 0 ? ['counter', 'g-counter'] : ['counter'];
+  if (Array.isArray(base) && base.length === 0) return arrayKinds;
+  return base === '' ? ['text'] : [];
+}
+
+/**
+ * The names of the present kinds other than a register, in the order in which they hide each other.
+ * @internal
+ */
+export function kindsUnder(map: Container | undefined, storedKey: string): string[] {
+  return (map?.under(storedKey) ?? [])
+    .filter(({ id, present }) => present && id.kind !== registerKind.code)
+    .map(({ id }) => kindName(id.kind))
+    .sort();
+}
+
+function erasedCell(map: Container | undefined, key: string): Cell | undefined {
+  const erased = map?.child(erasedKeysKey, mapCode);
+  return erased?.present === true ? cellOf(erased.child(hashOfKey(key), registerKind.code)) : undefined;
+}
+
+/** @internal */
+export function slotOf({ container, fields }: MapView, key: string): Slot {
+  const cell = cellOf(container?.child(key, registerKind.code)) ?? erasedCell(container, key);
+  const slotAt = (storedKey: string, base: Value | undefined): Slot => {
+    const kinds = kindsUnder(container, storedKey);
+    const kind =
+      base === undefined ? kinds[0] : (kinds.find(one => kindsFor(base).includes(one)) ?? 'register');
+    return { storedKey, base, kind, cell };
+  };
+  if (cell === undefined) return slotAt(key, fields && Object.hasOwn(fields, key) ? fields[key] : undefined);
+  if (cell.type === 'shared' && kindsUnder(container, key).some(kind => kind < 'register'))
+    return slotAt(key, undefined);
+  return slotAt(storedKeyOf(key, cell.generation), cell.type === 'deleted' ? undefined : cell.value);
+}
+
+/** @internal */
+export const mapIn = ({ container }: MapView, { storedKey, base }: Slot): MapView => ({
+  container: container?.child(storedKey, mapCode),
+  fields: isFields(base) ? base : undefined,
+});
+
+/**
+ * Every key that may be present, in the order of their code units.
+ * @internal
+ */
+export function candidateKeys({ container, fields = {} }: MapView): string[] {
+  const keys = new Set(Object.keys(fields));
+  for (const [storedKey, named] of container?.children ?? []) {
+    const key = named instanceof Map || named.present ? keyOf(storedKey) : undefined;
+    if (key !== undefined) keys.add(key);
+  }
+  return [...keys].sort();
+}
+
+/** @internal */
+export const keysOf = (map: MapView): string[] =>
+  candidateKeys(map).filter(key => slotOf(map, key).kind !== undefined);
+
+function withoutOverwritten(map: MapView): Fields {
+  const kept = Object.entries(map.fields ?? {}).flatMap(([key, value]): [string, Value][] => {
+    const slot = slotOf(map, key);
+    if (slot.cell !== undefined) return [];
+    return [[key, isFields(value) ? withoutOverwritten(mapIn(map, slot)) : value]];
+  });
+  return Object.fromEntries(kept);
+}
+
+/**
+ * The value of a cell, without the fields that were set or deleted on top of it.
+ * @internal
+ */
+export function remainingValue(register: Container): Value | undefined {
+  const cell = cellOf(register);
+  if (cell === undefined || !isFields(cell.value)) return cell?.value;
+  const container = register.parent?.child(storedKeyOf(register.id.key, cell.generation), mapCode);
+  return container === undefined ? cell.value : withoutOverwritten({ container, fields: cell.value });
+}

@@ -31,7 +31,8 @@ export function readQuestionReplies(
   if (requests.length === 0) return undefined;
   const all = given ?? decodeReplies(Object.keys(pollReplies));
   const replies = requests.flatMap(({ since }): [number, SheetReply][] => {
-    const { text, isShared, question } = all[since] ?? noReply;
+    const { text, isShared, question }: { text: string; isShared: unknown; question?: unknown } =
+      all[since] ?? noReply;
     const reply = { text: cleanReply(text), isShared: isShared === true };
     if (typeof question === 'string' && /^\w{1,7}$/.test(question)) return [[since, { ...reply, question }]];
     return reply.text === '' ? [] : [[since, reply]];

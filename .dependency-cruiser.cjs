@@ -34,7 +34,7 @@ const IMPORTS = {
   'services/bookings': 'crdt replica',
   'services/guest-links': 'crdt sync/access replica/access services/mailbox',
   'space': 'clocks crdt net sync storage consensus/machine replica services',
-  'workspace': 'clocks crdt net/webrtc/ed25519 sync replica services/bookings space',
+  'workspace': 'clocks crdt net/webrtc/ed25519 sync replica services/(bookings|guest-links) space',
   'ui': 'crdt replica services/bookings',
   'recording': 'membership consensus sync storage/crc32c replica',
   'recording/diagram': 'recording ui',

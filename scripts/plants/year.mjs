@@ -1,6 +1,8 @@
 /** Faults between features, as bugs to plant (docs/adr/0010). */
 const HANDOVER = 'src/space/mailbox/key-handover.ts';
 const GUEST_SHEET = 'src/guests/members/sheet.ts';
+const RULES = 'src/services/bookings/sheet-rules.ts';
+const SUBMITTER = 'src/services/bookings/sheet-submitter.ts';
 const PROMISES = 'src/space/mailbox/promises.ts';
 /** A seed takes seconds, so each test starts its search at one that is known to find the bug. */
 const plant = (name, fromSeed, says, file, ...edits) => ({ name, area: 'year', fromSeed, says, file, edits });
@@ -291,6 +293,15 @@ const plants = [
     'src/space/recovery/codes.ts',
     ['this.mayWrite(device) || this.#isKept(key)', 'true'],
   ),
+  plant('limit-ignored', 0, 'the decider ignores the limit per person', RULES, ['?? byLimit(request)', '']),
+  plant('list-passed', 0, 'a request passes the waiting list', RULES, [
+    '!facts.isPromoted(request) &&',
+    'false &&',
+  ]),
+  plant('removed-stays-listed', 0, 'a removed member stays on a waiting list', SUBMITTER, [
+    'removed.includes(one)',
+    'false',
+  ]),
 ];
 
 /** The bugs that one short act finds. The others are sought in whole years. */
@@ -303,6 +314,7 @@ const foundByAct = {
   clash: ['guests-miss-a-clash'],
   season: ['window-hides-bookings', 'one-clock-expires', 'release-ignored'],
   potluck: ['private-reply-shared', 'waiting-guest-submitted', 'promotion-renamed'],
+  rules: ['limit-ignored', 'list-passed', 'removed-stays-listed'],
   arrival: ['promise-acknowledged', 'words-not-salvaged'],
 };
 

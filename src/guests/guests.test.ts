@@ -11,7 +11,7 @@ import { dayMs, inClub, keepOnly, visit } from '../space/services/club.testing.t
 import { nobleCrypto } from '../base/crypto.ts';
 import { datedTitle, encodeSpan } from '../base/time-span.ts';
 import { removeDocument } from '../workspace/model/catalogue.ts';
-import { addAnswer, pollTree, readPoll } from '../workspace/model/poll.ts';
+import { addAnswer, pollTree, readPoll, vote } from '../workspace/model/poll.ts';
 import type { GuestClient } from './client.ts';
 import { forecastOf } from './forecast.ts';
 import { guestLimits } from '../services/guest-links/limits.ts';
@@ -20,7 +20,14 @@ import { entryOf, invitationOf } from '../services/guest-links/links.ts';
 import { readGuests, sharedNames } from '../services/guest-links/records.ts';
 import { claim, linkBy } from '../sim/year/newcomers.ts';
 import { Rights } from '../sim/year/rights.ts';
-import { readClosing, readRespondents, setClosed } from '../workspace/model/date-poll.ts';
+import {
+  readClosing,
+  readRespondents,
+  setClosed,
+  hasInbox,
+  isCounting,
+  readResult,
+} from '../workspace/model/date-poll.ts';
 import { Directory } from '../workspace/model/people.ts';
 import { trashNode } from '../workspace/model/edits.ts';
 import { LinkMailboxes } from './members/link-mailboxes.ts';
@@ -454,24 +461,55 @@ test(
     }),
 );
 
-test(
-  '[GUEST6] an answer that arrives just before the closing is published counts, and is marked late',
+test('[GUEST6] an answer that arrives just before the closing is published counts', rest, () =>
+  withLink(pollId, async ({ ana, world, pia, settle }) => {
+    const directory = new Directory();
+    valuesOf(ana).transact(
+      document => void setClosed(selfOf(ana), true, directory, { awaitsGuests: true })(document),
+    );
+    world.host.intercept = async (request, _address, serve) => {
+      if (request.type === 'put' && request.owner === ana.guests.links[0]!.id && pia.delivery === 'none')
+        await sayYes(pia, 0);
+      return serve();
+    };
+    await settle();
+    const { document } = valuesOf(ana);
+    expect([
+      pia.delivery,
+      readClosing(document, readRespondents(document, directory), directory)?.late,
+    ]).toEqual(['received', []]);
+  }),
+);
+
+test.for([
+  ['a winner', [1, 1, 0], 1],
+  ['a tie', [1, 0], undefined],
+] as const)(
+  '[GUEST6] a poll that is closed offline waits for the answers on the server: %s',
   rest,
-  () =>
-    withLink(pollId, async ({ ana, world, pia, settle }) => {
-      const directory = new Directory();
-      valuesOf(ana).transact(document => void setClosed(selfOf(ana), true, directory)(document));
-      world.host.intercept = async (request, _address, serve) => {
-        if (request.type === 'put' && request.owner === ana.guests.links[0]!.id && pia.delivery === 'none')
-          await sayYes(pia, 0);
-        return serve();
-      };
-      await settle();
+  ([, votes, winner]) =>
+    withLink(pollId, async ({ ana, bo, eli, world, link, pia, settle }) => {
+      for (const { runtime } of [ana, bo, eli]) runtime.setOnline(false);
+      for (const [n, at] of votes.entries())
+        await sayYes(await openAsGuest(world, link), at, `Parent ${String(n)}`);
       const { document } = valuesOf(ana);
-      expect([
-        pia.delivery,
-        readClosing(document, readRespondents(document, directory), directory)?.late,
-      ]).toEqual(['received', ['Pia (guest)']]);
+      const directory = new Directory();
+      const awaitsGuests = hasInbox(ana.catalogue.document, pollId);
+      // Alone, her vote would win.
+      valuesOf(ana).transact(vote(selfOf(ana), readPoll(document).answers[2]!.key));
+      valuesOf(ana).transact(setClosed(selfOf(ana), true, directory, { awaitsGuests, atMs: 0 }));
+      await world.sleep(roundsMs);
+      expect([isCounting(document), readResult(document, directory).winner]).toEqual([true, undefined]);
+      ana.runtime.setOnline(true);
+      await settle();
+      const result = readResult(document, directory);
+      expect([isCounting(document), result.winner]).toEqual([false, winner && result.answers[winner]]);
+      expect(pia.view?.content).toMatchObject({
+        isClosed: true,
+        ...(winner === undefined && { undecided: 'tie' }),
+      });
+      await sayYes(pia, 0);
+      expect([pia.delivery, pia.person.received.replies]).toEqual(['unsent', {}]);
     }),
 );
 
@@ -720,7 +758,7 @@ test(
       await ana.runtime.close();
       await pia.cancel('Pia', pia.requests[0]!);
       await book(sol, 0, 'Sol');
-      // An older page repeats a request without its mark.
+      // A page of 1.3 repeated a request without its mark.
       ravi.person.remember({
         ...ravi.answer,
         revision: 2,

@@ -75,8 +75,13 @@ export class GuestPerson {
   /** The latest one. Once it is received, the receipt says what counts of it. */
   get answer(): GuestAnswer {
     const { own, receipt } = this;
+    return receipt === undefined || own.revision > receipt.revision ? own : this.received;
+  }
+
+  /** What members have of their answer, which is what counts. */
+  get received(): GuestAnswer {
+    const { own, receipt = { revision: 0 } } = this;
     const view = this.#view();
-    if (receipt === undefined || own.revision > receipt.revision) return own;
     const items = view?.content.kind === 'poll' ? view.content.items : [];
     const replies = items.flatMap(({ id }, at) => {
       const reply = (receipt.replies?.[at] ?? '-') as GuestReply | '-';

@@ -78,6 +78,15 @@ export function requestStrings(
           : t('booking.takenBy', 'Taken by {owner}', { owner: nameOf(owner) }),
       actions: ['put-away'],
     };
+  if (state?.type === 'refused')
+    return {
+      tone: 'broken',
+      words:
+        state.reason === 'limit'
+          ? t('booking.overLimit', 'Not booked: you have reached the limit per person')
+          : t('booking.placeGone', 'Not booked: this seat no longer exists'),
+      actions: ['put-away'],
+    };
   // The ticket that the device held was released, or the device was removed.
   if (state?.type === 'cancelled' && !isWithdrawn)
     return { tone: 'broken', words: t('booking.revoked', 'No longer confirmed'), actions: ['put-away'] };

@@ -52,3 +52,33 @@ test('[BOOK6] a snapshot says that sign-up is closed, and a request fails with `
     expect(sheet.toJSON().closed).toBe(true);
     await expect(sheet.request('Court')).rejects.toMatchObject({ reason: 'past' });
   }));
+
+test('[BOOK9] the decider refuses what is beyond a limit that the author has not heard of, and says why', () =>
+  withPrograms(roundTripMs, async (open, world) => {
+    const hers = (await open('Ana')).workspace.create('bookings', 'Court');
+    const slots = ['Nine', 'Ten', 'Eleven'];
+    for (const slot of slots) hers.addSlot(slot);
+    const bo = await open('Bo');
+    await world.sleep(20_000);
+    await hers.book('Nine');
+    const his = bo.workspace.open('bookings', 'Court');
+    hers.setLimit(1);
+    const outcomes = await Promise.all(slots.map(slot => his.book(slot)));
+    expect(outcomes).toMatchObject([
+      { status: 'taken' },
+      { status: 'confirmed' },
+      { status: 'refused', reason: 'limit' },
+    ]);
+    expect(hers.toJSON().slots[2]?.bookings).toMatchObject([{ status: 'refused', reason: 'limit' }]);
+  }));
+
+test('[BOOK4] by default no device of a program sets places aside', () =>
+  withPrograms(roundTripMs, async (open, world) => {
+    const sheet = (await open('Desk')).workspace.create('bookings', 'Concert');
+    sheet.addSlot('Friday', { places: 12 });
+    const bo = await open('Bo');
+    await world.sleep(20_000);
+    await bo.space.close();
+    const outcomes = await Promise.all(Array.from({ length: 13 }, () => sheet.book('Friday')));
+    expect(outcomes.map(({ status }) => status)).toEqual([...Array<string>(12).fill('confirmed'), 'taken']);
+  }));

@@ -47,7 +47,7 @@ export interface CreateOptions {
   readonly columns?: readonly string[];
   /**
    * For a booking sheet: each device holds a few tickets, which nobody else can book while it is offline.
-   * True by default.
+   * False by default.
    */
   readonly offlineSignUp?: boolean;
 }
@@ -134,7 +134,7 @@ export class Workspace {
     checkText('title', title);
     const { options: allowed = [], begin } = kinds[kind];
     checkKeys('options', options, ['folder', ...allowed]);
-    const { folder = [], columns = defaultColumns, offlineSignUp = true } = options;
+    const { folder = [], columns = defaultColumns, offlineSignUp = false } = options;
     checkOneOf('offlineSignUp', offlineSignUp, [true, false]);
     checkTexts('folder', folder);
     checkTexts('columns', columns);

@@ -37,6 +37,7 @@ function sentencesOf({ effect, title = '', text, earlier = '' }: UndoStep): stri
   );
   if (effect === 'text' && quotes.length > 0) return quotes;
   if (effect === 'guest-place' || effect === 'guest-turn') return [strings.effects[effect](nameOf(title))];
+  if (effect === 'entry-removed' || effect === 'entry-restored') return [strings.effects[effect](title)];
   const isComment = effect === 'comment-deleted' || effect === 'comment-kept';
   const sentence = strings.effects[effect](isComment ? excerptOf(title) : recordedTitle(title));
   // In full, since people copy from it what they want back.

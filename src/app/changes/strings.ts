@@ -90,6 +90,10 @@ export const strings = {
     'item-deleted': title => t('changes.effects.itemDeleted', '“{title}” is deleted.', { title }),
     'item-kept': title =>
       t('changes.effects.itemKept', '“{title}” stays, because others have used it.', { title }),
+    'entry-removed': title =>
+      t('changes.effects.entryRemoved', 'What was entered for {title} is removed.', { title }),
+    'entry-restored': title =>
+      t('changes.effects.entryRestored', 'What was entered for {title} is as before.', { title }),
     'guest-link': () => t('changes.effects.guestLink', 'Its guest link has ended. Make a new one in Share.'),
     'guest-answer': () =>
       t(

@@ -5,6 +5,7 @@
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, query, state } from 'lit/decorators.js';
 import type { DeviceId } from '../../base/ids.ts';
+import { reconcileEntered } from '../../guests/members/on-behalf.ts';
 import { LogReader, UnreadableLog } from '../../space/reading/log-reader.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { until } from '../../space/until.ts';
@@ -151,7 +152,13 @@ class WsChanges extends LitElement {
       return;
     }
     const devices = request.type === 'undo' ? request.devices : [];
-    applyUndo(runtime, session, plan, (textId, edit) => undoText(session, devices, textId, edit));
+    applyUndo(
+      runtime,
+      session,
+      plan,
+      (textId, edit) => undoText(session, devices, textId, edit),
+      id => reconcileEntered(runtime, session.group, id),
+    );
     this.#undoId = undosInForce(session)[0]?.id;
     this.steps = stepsIn('stays', plan.steps);
     this.stage = 'done';

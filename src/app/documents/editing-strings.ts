@@ -1,7 +1,7 @@
 /** UI strings about renaming, deleting and undoing in boards, polls and sheets. */
 import type { Question } from '../../ui/ask.ts';
 import { type Verb } from './kind.ts';
-import { listOf } from '../../ui/format.ts';
+import { listOf, wholeListOf } from '../../ui/format.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';
 import { t } from '../../ui/messages.ts';
 import { nameOf } from '../../ui/names.ts';
@@ -11,6 +11,11 @@ export const strings = {
   description: t('editing.description', 'Description'),
   describe: t('editing.describe', 'Add a description'),
   forSomeone: {
+    entered: (member: string, names: readonly string[]): string =>
+      t('editing.forSomeone.entered', 'Entered by {member}: {names}', {
+        member: nameOf(member),
+        names: wholeListOf(names, 'comma'),
+      }),
     name: t('editing.forSomeone.name', 'Their name'),
     nameNeeded: t('editing.forSomeone.nameNeeded', 'Enter their name.'),
     refused: t(

@@ -107,7 +107,11 @@ const samples: Record<string, Sample> = {
   'If need be': replied('maybe'),
   No: replied('no'),
   Counted: [/-1/, (document, node) => [document.root.set('by', 'tally'), count(keyOf(node), -1)(document)]],
-  Chosen: [/chosen/i, (document, node, bo) => chooseWinner(selfOf(bo), keyOf(node), directory)(document)],
+  Chosen: [
+    /chosen/i,
+    (document, node, bo) =>
+      chooseWinner(selfOf(bo), keyOf(node), directory, { awaitsGuests: false })(document),
+  ],
   ...mapSlotValues('label', ({ key }): Sample => [
     /jetty/,
     (document, node) => setValue({ tree: bookings.items.tree, id: node }, key, 'jetty')(document),

@@ -1,10 +1,14 @@
 /** What *Book for someone…* and *Answer for someone…* share. */
 import { html, type TemplateResult } from 'lit';
+import { groupBy } from '../../base/group-by.ts';
+import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { cleanGuestName } from '../../services/guest-links/answer.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';
 import type { Answerable } from '../../guests/members/intake.ts';
 import type { Entry } from '../../guests/members/on-behalf.ts';
+import { isWithdrawn, readGuest, writeOf } from '../../services/guest-links/records.ts';
+import type { Directory } from '../../workspace/model/people.ts';
 import { strings } from './editing-strings.ts';
 import type { Editing } from './editing.ts';
 
@@ -21,6 +25,27 @@ export const theirNameField = (): TemplateResult =>
 export const nameIn = (form: FormData): string => cleanGuestName(form.get('name') as string);
 export const checkName = (form: FormData): string | undefined =>
   nameIn(form) === '' ? strings.forSomeone.nameNeeded : undefined;
+
+/** A sentence for each member who has entered some of these people. */
+export function enteredLines(
+  document: Document,
+  people: readonly DeviceId[],
+  directory: Directory,
+): string[] {
+  const entered = [...new Set(people)].filter(isGuestId).flatMap(id => {
+    const guest = readGuest(document, id);
+    return guest?.enteredBy === undefined || isWithdrawn(guest) ? [] : guest;
+  });
+  const byMember = groupBy(entered, ({ id, enteredBy = '' }) =>
+    directory.authorOf(writeOf(document, id), ['', 1, enteredBy]),
+  );
+  return [...byMember].map(([member, guests]) =>
+    strings.forSomeone.entered(
+      member,
+      guests.map(({ name }) => name),
+    ),
+  );
+}
 
 export const entryOf = ({ session }: Editing, name: string): Entry => ({
   name,

@@ -7,6 +7,7 @@ import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { mentionsOf } from '../../ui/mentions.ts';
 import { keyOf } from '../../base/values.ts';
+import { isPast } from '../../workspace/model/sheet.ts';
 import { shownText } from '../../workspace/text/shown-text.ts';
 import { readThreads } from '../comments/comments.ts';
 import { boardTree, cardReader, type Card } from '../../workspace/model/board.ts';
@@ -121,7 +122,7 @@ export class Finder {
           ? [{ ...writing, id: key, type: 'poll', documentId: key as DocumentId, key: '', text: '' }]
           : [];
       }
-      if (map === 'closed' || map === 'winner') {
+      if (map === 'closed' || map === 'winner' || map === 'counted') {
         const { closedBy, winner } = readResult(this.#session.valuesOf(documentId).document, this.#directory);
         const id = `${documentId} closed ${winner?.key ?? ''}`;
         return closedBy === undefined
@@ -301,18 +302,21 @@ export class Finder {
     });
   }
 
-  /** The Raft group's decisions on this device's requests. `askedMs`: when each was made. */
+  /** The Raft group's decisions on this person's requests. `askedMs`: when each was made. */
   inSheet(
     documentId: DocumentId,
     isKnown: (id: string) => boolean,
   ): (NewsEntry & { readonly askedMs: number })[] {
     const { group, deviceId } = this.#session;
     const { document } = this.#session.valuesOf(documentId);
+    const devices = this.#directory.devicesOf(deviceId);
     const answered = document
       .map('wishes')
       .keys()
-      .filter(name => name.startsWith(deviceId) && !isKnown(name))
-      .filter(name => ['confirmed', 'taken', 'expired'].includes(group.decisionOf(name)?.type ?? ''));
+      .filter(name => devices.some(device => name.startsWith(device)) && !isKnown(name))
+      .filter(name =>
+        ['confirmed', 'taken', 'refused', 'expired'].includes(group.decisionOf(name)?.type ?? ''),
+      );
     if (answered.length === 0) return [];
     const { slots, deleted, requests } = readBookings(document, documentId);
     return requests.flatMap(({ name, resource, wallMs = 0, isWithdrawn, parts }) => {
@@ -322,11 +326,15 @@ export class Finder {
         isPromoted(document, name),
       ];
       // A lost attempt leaves the person on the waiting list, and half a joint booking is no outcome yet.
-      if (isConfirmed ? parts.some(part => group.decisionOf(part)?.type !== 'confirmed') : isFromList)
+      const keepsTurn = isFromList && group.decisionOf(name)?.type === 'taken';
+      if (isConfirmed ? parts.some(part => group.decisionOf(part)?.type !== 'confirmed') : keepsTurn)
         return [];
-      const { key = '', title = '' } = [...slots, ...deleted].find(one => one.resource === resource) ?? {};
-      const type = isFromList ? 'moved-up' : isConfirmed ? 'confirmed' : 'refused';
-      return [{ id: name, type, documentId, key, text: title, wallMs: Date.now(), askedMs: wallMs } as const];
+      const slot = [...slots, ...deleted].find(one => one.resource === resource);
+      const { key = '', title = '' } = slot ?? {};
+      // They may have begun to wait before this device came.
+      const askedMs = isFromList && slot && !isPast(slot) ? Infinity : wallMs;
+      const type = isConfirmed ? (isFromList ? 'moved-up' : 'confirmed') : 'refused';
+      return [{ id: name, type, documentId, key, text: title, wallMs: Date.now(), askedMs } as const];
     });
   }
 }

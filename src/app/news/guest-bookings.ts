@@ -2,7 +2,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 import { readBookings, readSlots, type SheetSlot } from '../../services/bookings/booking-sheet.ts';
 import { nodeHashOf } from '../../services/guest-links/answer.ts';
-import { singleAttemptOf } from '../../services/bookings/waiting-list.ts';
+import { singleAttemptOf, readWaiters } from '../../services/bookings/waiting-list.ts';
 import {
   guestOf,
   isRequestWithdrawn,
@@ -12,7 +12,7 @@ import {
 } from '../../guests/members/guest-requests.ts';
 import { itemIdsOf } from '../../guests/members/items.ts';
 import { profileOf, readGuests } from '../../services/guest-links/records.ts';
-import { isPast } from '../../workspace/model/sheet.ts';
+import { isPast, isDenied } from '../../workspace/model/sheet.ts';
 import { shownTitle } from '../documents/dates/local-dates.ts';
 import type { DocumentsSession, ContentSession } from '../session/space-session.ts';
 import type { NewsEntry } from './findings.ts';
@@ -34,6 +34,12 @@ export function guestBookingsIn(
   const { slots: sheetSlots, deleted, requests } = readBookings(document, documentId);
   const slots = [...sheetSlots, ...deleted];
   const byNode = new Map(slots.flatMap(slot => itemIdsOf(slot).map(id => [nodeHashOf(id), slot] as const)));
+  const waiting = readWaiters(document, documentId).flatMap(waiter => {
+    const name = singleAttemptOf(waiter.name);
+    return name === undefined || document.map('wishes').has(name)
+      ? []
+      : { ...waiter, name, release: undefined };
+  });
   return guests.flatMap(guest => {
     known.add(`${guest.id} ${String(guest.revision)}`);
     const entry = (
@@ -53,12 +59,12 @@ export function guestBookingsIn(
             request: { wish: requestId, did },
           };
     const asked = new Map(guest.requests.map(request => [requestIdOf(guest, request), request]));
-    const cancelled = requests.filter(
+    const cancelled = [...requests, ...waiting].filter(
       ({ name, deviceId, release }) =>
         deviceId === guest.id &&
         !asked.has(name) &&
         release === undefined &&
-        session.group.decisionOf(name)?.type !== 'taken',
+        !isDenied(session.group.decisionOf(name)),
     );
     return [
       ...cancelled.flatMap(({ name, resource }) =>
@@ -154,8 +160,9 @@ export function guestSentence(
   const { who } = profileOf(guest);
   if (request.isMovedUp)
     return hasPlace(session, documentId, request.wish) ? strings.guest.movedUp(who) : undefined;
-  const state = session.group.decisionOf(request.wish)?.type;
-  if (state === 'taken' || !isStored(document, request.wish)) return strings.guest.noPlace(who);
-  if (!document.map('wishes').has(request.wish)) return strings.guest.waits(who);
+  const state = session.group.decisionOf(request.wish);
+  if (isDenied(state) || !isStored(document, request.wish)) return strings.guest.noPlace(who);
+  if (!document.map('wishes').has(request.wish))
+    return strings.guest[request.did === 'cancelled' ? 'left' : 'waits'](who);
   return strings.guest[request.did === 'asked' && state !== undefined ? 'booked' : request.did](who);
 }

@@ -19,6 +19,8 @@ export const strings = {
     booked: (name: string): string => t('news.guest.booked', '{name} booked', { name: nameOf(name) }),
     waits: (name: string): string =>
       t('news.guest.waits', '{name} joined the waiting list', { name: nameOf(name) }),
+    left: (name: string): string =>
+      t('news.guest.left', '{name} left the waiting list', { name: nameOf(name) }),
     movedUp: (name: string): string =>
       t('news.guest.movedUp', '{name} moved up from the waiting list', { name: nameOf(name) }),
     noPlace: (name: string): string => t('news.guest.noPlace', '{name} got no place', { name: nameOf(name) }),

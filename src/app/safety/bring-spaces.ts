@@ -135,7 +135,7 @@ async function arrived(
   const restoredMs = Math.max(Date.now(), space.runtime.locks.state.leftOut?.wallMs ?? 0);
   // If the lost device confirmed the bookings, this one takes over.
   if (type === 'copy' || earlier.some(({ device }) => deciders.includes(deviceOf(device))))
-    setRestored(spaceId, true, restoredMs);
+    setRestored(spaceId, true, restoredMs, true);
   report(spaceId, { ...(await spaces.addToSpaceList(space)), state: strings.states[type] });
 }
 

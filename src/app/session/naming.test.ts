@@ -55,7 +55,7 @@ test('[WHO1] an edit is by its signer, whoever is stored with it', () => {
   bo.valuesOf(bo.firstPage).transact(document => {
     const answer = addAnswer(document, 'Monday');
     trashNode(document.tree(pollTree), answer, selfOf(ana));
-    setClosed(selfOf(ana), true, directory)(document);
+    setClosed(selfOf(ana), true, directory, { awaitsGuests: false })(document);
     expect(deleterOf(document.tree(pollTree), answer, directory)).toBe('Bo');
     expect(readResult(document, directory).closedBy).toBe('Bo');
     expect(new Naming(bo).commenter(answer, selfOf(ana))).toBe('Ana (copied here by Bo)');

@@ -7,17 +7,26 @@ import type { SpaceId } from '../../base/ids.ts';
 import type { RestoreMark } from '../../space/runtime/platform.ts';
 
 const keyOf = (spaceId: SpaceId): string => `peerloom restored ${spaceId}`;
-const unstored = new Map<SpaceId, number>();
+const unstored = new Map<SpaceId, string>();
 
-/** When, in milliseconds since 1970. The mark of a released version has no time. */
-function restoredMsOf(spaceId: SpaceId): number | undefined {
+/** The mark is the time in milliseconds since 1970, and then this if a recovery code brought the space. */
+const byCode = ' code';
+
+function markOf(spaceId: SpaceId): string | undefined {
   try {
-    const mark = unstored.get(spaceId) ?? localStorage.getItem(keyOf(spaceId));
-    return mark === null ? undefined : Number(mark) || Infinity;
+    return unstored.get(spaceId) ?? localStorage.getItem(keyOf(spaceId)) ?? undefined;
   } catch {
     return undefined;
   }
 }
+
+/** The earliest marks have no time. */
+function restoredMsOf(spaceId: SpaceId): number | undefined {
+  const mark = markOf(spaceId);
+  return mark === undefined ? undefined : Number.parseFloat(mark) || Infinity;
+}
+
+export const wasRecovered = (spaceId: SpaceId): boolean => markOf(spaceId)?.endsWith(byCode) === true;
 
 /** False for a mark without a time. */
 export function isRestoredSince(spaceId: SpaceId, wallMs: number): boolean {
@@ -25,13 +34,19 @@ export function isRestoredSince(spaceId: SpaceId, wallMs: number): boolean {
   return wallMs <= restoredMs && restoredMs < Infinity;
 }
 
-export function setRestored(spaceId: SpaceId, restored: boolean, wallMs = Date.now()): void {
+export function setRestored(
+  spaceId: SpaceId,
+  restored: boolean,
+  wallMs = Date.now(),
+  isByCode = false,
+): void {
+  const mark = String(wallMs) + (isByCode ? byCode : '');
   unstored.delete(spaceId);
   try {
-    if (restored) localStorage.setItem(keyOf(spaceId), String(wallMs));
+    if (restored) localStorage.setItem(keyOf(spaceId), mark);
     else localStorage.removeItem(keyOf(spaceId));
   } catch {
-    if (restored) unstored.set(spaceId, wallMs);
+    if (restored) unstored.set(spaceId, mark);
   }
 }
 

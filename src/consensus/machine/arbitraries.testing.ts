@@ -46,6 +46,12 @@ export const command: fc.Arbitrary<Command> = fc.oneof(
     arbitrary: fc.record({ type: fc.constant('reserve' as const), wish, resource, place, ttlMs }),
   },
   { weight: 2, arbitrary: fc.record({ type: fc.constantFrom('confirm' as const, 'cancel' as const), wish }) },
+  fc.record({
+    type: fc.constant('refuse' as const),
+    wish,
+    resource,
+    reason: fc.constantFrom('taken', 'limit', 'places'),
+  }),
   fc.constant({ type: 'nothing' as const }),
 );
 export const entry: fc.Arbitrary<LogEntry> = fc.oneof(

@@ -20,7 +20,7 @@ import {
   storeKeyBytesMax,
   bookingRequestsMax,
 } from '../../base/limits.ts';
-import { done, refused, type Result, type WishState } from './commands.ts';
+import { done, refused, type Command, type Result, type WishState } from './commands.ts';
 
 interface Resource {
   places: number;
@@ -53,7 +53,9 @@ interface Wish {
 const noOwners: ReadonlyMap<number, string> = new Map();
 
 /** A state's number is its index in this list. */
-const states = ['reserved', 'confirmed', 'taken', 'cancelled', 'expired'] as const;
+const states = ['reserved', 'confirmed', 'taken', 'cancelled', 'expired', 'refused'] as const;
+/** Likewise, after the number of `refused`. */
+const reasons = ['limit', 'places'] as const;
 
 export class Bookings {
   readonly #resources = new Map<string, Resource>();
@@ -158,6 +160,15 @@ export class Bookings {
     if (state.type !== 'reserved') return told(state);
     return this.#decide(wish, resource, place, { type: 'confirmed', place: state.place });
   }
+  refuse({ wish, resource, reason }: Extract<Command, { type: 'refuse' }>): Result {
+    this.inherit({
+      wish,
+      resource,
+      state: reason === 'taken' ? { type: reason } : { type: 'refused', reason },
+    });
+    const state = this.wish(wish);
+    return state === undefined ? refused('full') : told(state);
+  }
   cancel(wish: string): Result {
     return this.#giveUp(wish, 'cancelled');
   }
@@ -230,9 +241,12 @@ export class Bookings {
 export function writeWishState(writer: Writer, state: WishState): void {
   writer.byte(states.indexOf(state.type));
   if ('place' in state) writer.varUint(state.place);
+  if (state.type === 'refused') writer.byte(reasons.indexOf(state.reason));
 }
 export function readWishState(reader: Reader): WishState {
   const type = states[reader.byte()] ?? reader.fail('unknown state of a wish');
+  if (type === 'refused')
+    return { type, reason: reasons[reader.byte()] ?? reader.fail('unknown reason of a refusal') };
   if (type !== 'reserved' && type !== 'confirmed') return { type };
   return { type, place: reader.varUint(placesMax) || reader.fail('no place') };
 }

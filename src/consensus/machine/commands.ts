@@ -71,7 +71,14 @@ export type Command =
       readonly place: number;
       readonly ttlMs: number;
     }
-  | { readonly type: 'confirm' | 'cancel'; readonly wish: string };
+  | { readonly type: 'confirm' | 'cancel'; readonly wish: string }
+  /** Decides a booking request against its author, by a rule that the machine does not know. One that is decided stays so. */
+  | {
+      readonly type: 'refuse';
+      readonly wish: string;
+      readonly resource: string;
+      readonly reason: 'taken' | 'limit' | 'places';
+    };
 
 /** An entry of the replicated log, as the state machine applies it. */
 export type LogEntry =
@@ -99,6 +106,8 @@ export type WishState =
    * Somebody else has the place, or all places are taken. This is final: to try again, make another request.
    */
   | { readonly type: 'taken' }
+  /** Final too. `limit`: its author has as many bookings as one person may. `places`: that place no longer exists. */
+  | { readonly type: 'refused'; readonly reason: 'limit' | 'places' }
   | { readonly type: 'cancelled' | 'expired' };
 
 export type Refusal =

@@ -73,7 +73,7 @@ test('[MACH41] what cannot be is not decoded', () => {
     ['0103', 'unknown type of an entry'],
     ['01010001', 'a number above 0'],
     ['0100914e', 'number too large'],
-    ['0102ac0203020d', 'unknown type of a command'],
+    ['0102ac0203020e', 'unknown type of a command'],
     ['0102ac02030201000201016101016100', 'a key is written twice'],
     ['0102ac0203020300', 'no time at all'],
     ['0100f40300', 'trailing bytes'],

@@ -34,7 +34,9 @@ const commandTypes = [
   'reserve',
   'confirm',
   'cancel',
+  'refuse',
 ] as const satisfies readonly Command['type'][];
+const refusalReasons = ['taken', 'limit', 'places'] as const;
 const comparisonTypes = ['revision', 'value', 'holds'] as const;
 const operationTypes = ['put', 'delete', 'get'] as const;
 
@@ -124,6 +126,9 @@ function writeCommand(writer: Writer, command: Command): void {
     case 'cancel':
       writer.varString(command.wish);
       return;
+    case 'refuse':
+      writer.varString(command.wish).varString(command.resource).byte(refusalReasons.indexOf(command.reason));
+      return;
     default:
       assertNever(command);
   }
@@ -162,6 +167,15 @@ function readCommand(reader: Reader): Command {
     case 'confirm':
     case 'cancel':
       return { type, wish: readName(reader) };
+    case 'refuse': {
+      const [wish, resource] = [readName(reader), readName(reader)];
+      return {
+        type,
+        wish,
+        resource,
+        reason: refusalReasons[reader.byte()] ?? reader.fail('unknown reason of a refusal'),
+      };
+    }
     default:
       return assertNever(type);
   }

@@ -96,6 +96,14 @@ export class ObviousMachine {
       case 'book':
       case 'reserve':
         return this.#want(command, command.type === 'reserve' ? this.nowMs + command.ttlMs : undefined);
+      case 'refuse': {
+        const { wish, resource, reason } = command;
+        const known = this.#wishes.find(one => one.wish === wish);
+        if (known !== undefined) return told(known);
+        this.#places.set(resource, Math.max(1, this.#places.get(resource) ?? 0));
+        this.#wishes.push({ wish, resource, asked: 0, state: reason, place: 0, endsMs: 0 });
+        return told({ state: reason, place: 0 });
+      }
       case 'confirm':
       case 'cancel': {
         const wish = this.#wishes.find(one => one.wish === command.wish);
@@ -156,5 +164,7 @@ export class ObviousMachine {
 
 function told({ state, place }: { state: string; place: number }): Result {
   if (state === 'reserved' || state === 'confirmed') return { type: 'wish', state: { type: state, place } };
+  if (state === 'limit' || state === 'places')
+    return { type: 'wish', state: { type: 'refused', reason: state } };
   return { type: 'wish', state: { type: state as 'taken' | 'cancelled' | 'expired' } };
 }

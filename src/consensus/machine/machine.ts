@@ -242,6 +242,8 @@ export class Machine {
       }
       case 'confirm':
         return this.#bookings.confirm(command.wish);
+      case 'refuse':
+        return this.#bookings.refuse(command);
       case 'cancel':
         return this.#bookings.cancel(command.wish);
       default:

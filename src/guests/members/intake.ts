@@ -8,6 +8,7 @@ import type { AnswerableKind } from '../../base/document-kinds.ts';
 import type { Decisions } from '../../services/bookings/booking-sheet.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { SignedAnswer } from '../../services/guest-links/encrypted-answer.ts';
+import type { GuestLink } from '../../services/guest-links/links.ts';
 import { isClosed, receiptKeyOf, type View } from '../../services/guest-links/view.ts';
 import { repliesToCarry } from './guest-requests.ts';
 import type { LinkMailboxes } from './link-mailboxes.ts';
@@ -55,6 +56,10 @@ export function noteClosing({ document, transact }: Answerable, { id, view }: Li
   if (isLast !== (lastIntakesOf(document).get(id) === true))
     transact(() => lastIntakesOf(document).set(id, isLast));
 }
+
+/** Whether no inbox of these links can have an answer that their closed poll still needs. */
+export const hasLastAnswers = (document: Document, links: readonly GuestLink[]): boolean =>
+  links.every(({ id, secret }) => secret === undefined || lastIntakesOf(document).get(id) === true);
 
 /** What guests answer to, without the counts. */
 export const offerOf = (view: View | undefined): string =>

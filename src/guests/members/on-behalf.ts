@@ -1,15 +1,18 @@
 /** A member books or answers for somebody else, who becomes a guest without a key (GUEST21). It needs no link. */
-import { singleEntryOf } from '../../services/bookings/waiting-list.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { isAnswerableKind } from '../../base/document-kinds.ts';
+import { singleEntryOf, takeOffWaitingList } from '../../services/bookings/waiting-list.ts';
 import { toHex } from '../../base/bytes.ts';
-import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
+import { catalogueIdOf, guestIdPrefix, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
-import type { SheetSlot } from '../../services/bookings/booking-sheet.ts';
+import type { Decisions, SheetSlot } from '../../services/bookings/booking-sheet.ts';
 import {
   isSameName,
   parseAnswer,
   type GuestAnswer,
   type GuestRequest,
 } from '../../services/guest-links/answer.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { isStored, requestIdOf, withdrawRequest } from './guest-requests.ts';
 import { reconcile, type Answerable } from './intake.ts';
 import { itemOf } from './items.ts';
@@ -56,21 +59,19 @@ export function bookFor(
     place === 'waiting-list' ? { item, place: 0, since: 1, waits: true } : { item, place, since: 1 };
   const id = enter(target, entry, { requests: [request], replies: {}, questionReplies: { 1: reply } });
   const requestId = id && requestIdOf({ id }, request);
-  const requests = target.document.map('wishes');
-  if (requestId === undefined || !isStored(target.document, requestId)) return undefined;
-  if (requests.has(requestId)) target.transact(() => requests.map(requestId).set('bookedFor', true));
-  return requestId;
+  return requestId !== undefined && isStored(target.document, requestId) ? requestId : undefined;
 }
 
 /**
- * Writers also withdraw guests' requests by themselves. This mark, like `bookedFor`, shows in the log that a
+ * Writers also withdraw guests' requests by themselves. This mark shows in the log that a
  * person did.
  */
 export function cancelFor(document: Answerable['document'], requestId: string): void {
   const requests = document.map('wishes');
-  withdrawRequest(document, requestId);
-  if (requests.has(requestId)) requests.map(requestId).set('cancelledFor', true);
-  else document.map('waiting').map(singleEntryOf(requestId)).set('cancelledFor', true);
+  if (requests.has(requestId)) {
+    withdrawRequest(document, requestId);
+    requests.map(requestId).set('cancelledFor', true);
+  } else takeOffWaitingList(document, singleEntryOf(requestId));
 }
 
 /** Changes the reply of someone whom a member has entered. Their request stays as it is. */
@@ -86,3 +87,24 @@ export const enteredAs = (document: Answerable['document'], name: string): Guest
 /** Replaces what a member has entered under this name before. */
 export const answerFor = (target: Answerable, entry: Entry, replies: GuestAnswer['replies']): boolean =>
   enter(target, entry, { replies, requests: [] }, enteredAs(target.document, entry.name)) !== undefined;
+
+/** For `applyUndo`, which has changed what was entered in this poll or sheet. */
+export function reconcileEntered(
+  { documents, platform, spaceId }: SpaceRuntime,
+  decisions: Decisions,
+  documentId: DocumentId,
+): void {
+  const { document: catalogue } = documents.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
+  const kind = catalogue.map('documents').map(documentId).get('kind');
+  const values = documents.valuesOf(documentId);
+  const transact: Answerable['transact'] = edit => void values.transact(edit);
+  if (isAnswerableKind(kind))
+    reconcile({
+      kind,
+      documentId,
+      document: values.document,
+      transact,
+      decisions,
+      nowMs: platform.clock.wallMs(),
+    });
+}

@@ -4,14 +4,22 @@
  */
 import type { Document } from '../../crdt/document/document.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
-import { countOfReply, readResult, type Respondent } from '../../workspace/model/date-poll.ts';
+import {
+  countOfReply,
+  leadersOf,
+  readClosing,
+  readResult,
+  type Closing,
+  type PollResult,
+  type Respondent,
+} from '../../workspace/model/date-poll.ts';
 import { setMember } from '../../workspace/model/edits.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { ballotOf, isDatePoll, pollTree, readPoll, type Poll } from '../../workspace/model/poll.ts';
 import { formerTitle, recordAgreed } from '../../workspace/model/agreed.ts';
 import { nodeHashOf } from '../../services/guest-links/answer.ts';
 import type { SignedAnswer } from '../../services/guest-links/encrypted-answer.ts';
-import type { Receipt, View } from '../../services/guest-links/view.ts';
+import type { PollContent, Receipt, View } from '../../services/guest-links/view.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';
 import { formerTitleIn, itemIdsOf, itemOf, type ViewLookup } from './items.ts';
 import { copyName, plainName, profileOf, type Guest } from '../../services/guest-links/records.ts';
@@ -100,6 +108,11 @@ function offeredIn(
   return answers.filter(answer => offered.has(answer) || answer.key === winner?.key);
 }
 
+function whyUndecided(poll: PollResult, { isCounting, atMs }: Closing): PollContent['undecided'] {
+  if (isCounting) return 'counting';
+  return leadersOf(poll, atMs).length > 1 ? 'tie' : undefined;
+}
+
 /** The whole view, and one without names for when that does not fit. */
 export function showPoll(
   document: Document,
@@ -113,6 +126,7 @@ export function showPoll(
   if (poll.by === 'tally') return 'tally';
   const answers = offeredIn(poll, guests, published);
   const more = poll.answers.length - answers.length;
+  const closing = readClosing(document, [], directory);
   const changesOf = changeFinder(document, poll);
   const lettersOf = (person: Respondent | undefined): string =>
     answers.map(({ key }) => person?.replies.get(key)?.charAt(0) ?? '-').join('');
@@ -121,7 +135,8 @@ export function showPoll(
       kind: 'poll',
       description: poll.description,
       choice: isDatePoll(poll) ? 'dates' : poll.several ? 'several' : 'one',
-      isClosed: poll.closedBy !== undefined,
+      isClosed: closing !== undefined,
+      undecided: closing && poll.winner === undefined ? whyUndecided(poll, closing) : undefined,
       items: answers.map(answer => ({
         ...itemOf(answer),
         yes: answer.voters.length,

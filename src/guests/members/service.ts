@@ -24,6 +24,7 @@ import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import type { MailboxService } from '../../space/services/mailbox.ts';
 import { endsWithin, within } from '../../space/until.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
+import { finishCounting, isCounting } from '../../workspace/model/date-poll.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { encodeFragment, keyBytes, viewTokenOf, type Tools } from '../../services/guest-links/keys.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';
@@ -41,7 +42,15 @@ import {
   type GuestLink,
 } from '../../services/guest-links/links.ts';
 import { InboxWatches } from './inbox-watches.ts';
-import { dueFilter, noteClosing, offerOf, reconcile, storeAnswers, type Answerable } from './intake.ts';
+import {
+  dueFilter,
+  hasLastAnswers,
+  noteClosing,
+  offerOf,
+  reconcile,
+  storeAnswers,
+  type Answerable,
+} from './intake.ts';
 import { withoutInvitations } from './invitations.ts';
 import { PublishingKeys } from './publishing-keys.ts';
 import { markRemoved } from '../../services/guest-links/records.ts';
@@ -328,11 +337,26 @@ export class GuestService implements Service {
         this.#reconcile(link.documentId);
         if (this.#isLive(link)) this.#statuses.set(link.id, await this.#serve(link, signal));
         if (!this.#isLive(link)) await this.#retire(link, signal);
+        await this.#finishCounting(link, signal);
       } catch (error) {
         // The status shows it, and the other links are still served.
         if (!(error instanceof HostFailure)) throw error;
         if (!signal.aborted) this.#statuses.set(link.id, error.reason);
       }
+  }
+
+  /** Chooses a closed poll's winner once every link's last answers are in (GUEST6). */
+  async #finishCounting({ documentId }: GuestLink, signal: AbortSignal): Promise<void> {
+    const isDue = (): boolean => {
+      const document = this.#runtime.replica.document(documentId);
+      const links = readGuestLinks(this.#catalogue.document).filter(link => link.documentId === documentId);
+      return this.#kindOf(documentId) === 'poll' && isCounting(document) && hasLastAnswers(document, links);
+    };
+    if (!isDue()) return;
+    const directory = await this.#sources.directory();
+    signal.throwIfAborted();
+    this.#reconcile(documentId);
+    if (isDue()) this.#transact(documentId, document => finishCounting(document, directory));
   }
 
   /** Ends a round whose replica was replaced, or lost the right to write, while it waited. */
@@ -370,6 +394,7 @@ export class GuestService implements Service {
     if (offerOf(before) === offerOf(mailboxes.view)) return status;
     // Guests could answer the earlier view until just now (GUEST6, GUEST16).
     await this.#ingest(link, mailboxes, signal, before);
+    await this.#finishCounting(link, signal);
     return this.#publish(link, mailboxes, signal);
   }
 

@@ -18,6 +18,7 @@ import {
 import { clashingRequests } from '../../services/bookings/clashes.ts';
 import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { rivalsAhead, undecided } from '../../services/bookings/forecast.ts';
+import { limitOf } from '../../services/bookings/sheet-rules.ts';
 import {
   closingOf,
   earlierQuestionOf,
@@ -33,7 +34,6 @@ import {
 } from '../../services/bookings/waiting-list.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { formerTitle, recordAgreed } from '../../workspace/model/agreed.ts';
-import { limitOf } from '../../workspace/model/allowance.ts';
 import { descriptionOf } from '../../workspace/model/description.ts';
 import type { Directory } from '../../workspace/model/people.ts';
 import { isOpen, isPast, readSheet, waitersIn } from '../../workspace/model/sheet.ts';
@@ -210,7 +210,7 @@ export function requestReconciler(
         const turn = Math.max(wallMs, nextTurn);
         nextTurn = turn + 1;
         const author = { ...profileOf(guest), deviceId: guest.id };
-        if (request.waits) joinWaitingList(document, slot, { ...author, wallMs: turn }, name);
+        if (request.waits) joinWaitingList(document, slot, { ...author, wallMs: turn }, name, decisions);
         else
           addRequest(document, {
             ...author,
@@ -295,9 +295,22 @@ export function* showSheet(
     if (clashing.has(name)) return 'conflict';
     if (conflicts.some(({ wish: requestId, owner }) => requestId === name || owner === name))
       return 'conflict';
-    return decided === 'confirmed' || decided === 'taken' ? decided : 'received';
+    return decided === 'confirmed' || decided === 'taken' || decided === 'refused' ? decided : 'received';
   };
   const slotOf = ({ item }: GuestRequest) => byNode.get(nodeHashOf(item));
+  const reasonOf = (guest: Guest, request: GuestRequest): ReceivedRequest['reason'] => {
+    const decided = decisions.decisionOf(requestIdOf(guest, request));
+    if (decided?.type === 'refused') return decided.reason;
+    // It was never put to the Raft group.
+    const slot = slotOf(request);
+    if (slot === undefined || !itemIdsOf(slot).includes(request.item)) return undefined;
+    if (request.place > slot.places) return 'places';
+    const stored = guest.requests.filter(one => {
+      const other = slotOf(one);
+      return other !== undefined && !isPast(other, nowMs) && isStored(document, requestIdOf(guest, one));
+    });
+    return stored.length >= limitPerGuest(document) ? 'limit' : undefined;
+  };
   const line = undecided(sheet.requests, decisions);
   const receivedOf = (guest: Guest, request: GuestRequest): ReceivedRequest => {
     const slot = slotOf(request);
@@ -314,6 +327,7 @@ export function* showSheet(
       place: request.place,
       since: request.since,
       state: isStuck ? 'refused' : state,
+      reason: state === 'refused' ? reasonOf(guest, request) : undefined,
       waits: request.waits,
       ahead: waiting && rivalsAhead(line, waiting),
       position: positions.get(singleEntryOf(name)),

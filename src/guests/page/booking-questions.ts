@@ -152,8 +152,8 @@ export async function askForReply(
   return choice === 'yes' ? replyTo(content, fields.get('reply') as string) : undefined;
 }
 
-export async function askBeforeCancelling(name: string, title: string): Promise<boolean> {
-  const { question, no, yes } = strings().cancelling;
+export async function askBeforeCancelling(name: string, title: string, isWaiting: boolean): Promise<boolean> {
+  const { question, no, yes } = isWaiting ? strings().leaving : strings().cancelling;
   const body = html`<p><bdi>${name}</bdi>: <bdi>${title}</bdi></p>
     ${choices(yes, no)}`;
   return (await showDialog(question, body)).choice === 'yes';

@@ -37,6 +37,7 @@ export const titleOfBooking = ({ request: { was }, slot }: Booking): string =>
 
 /** Where it stands in line, if that is known, or that it has left the line for a place. */
 export function outlookOf(view: View, person: GuestPerson, request: ShownRequest): string | undefined {
+  if (request.state === 'refused' && request.reason) return strings().refusals[request.reason];
   if (stateOf(request) === 'waiting') return strings().position(request.position ?? 1);
   if (request.state === 'confirmed' && request.waits) return strings().movedUp;
   const forecast = forecastOf(view, person, request);
@@ -60,7 +61,9 @@ function row(view: View, booking: Booking, open: (booking: Booking) => void): Te
   const change = changeOf(booking);
   const { text } = person.replyTo(request);
   const detail =
-    toneOf(state) === 'broken' ? strings().states[state].detail : outlookOf(view, person, request);
+    toneOf(state) === 'broken' && request.reason === undefined
+      ? strings().states[state].detail
+      : outlookOf(view, person, request);
   const rest = [slot?.when && slot.label, seatOf(request)].filter(Boolean);
   return html`<li>
     <button type="button" class="booking" aria-haspopup="dialog" @click=${() => open(booking)}>
@@ -144,7 +147,8 @@ export async function showBooking(
   const cancel = isOnWaitingList(request) ? strings().leave : strings().cancel;
   const { choice } = await showDialog(
     titleOfBooking(booking),
-    html`${slot && stateLine(stateOf(request))} ${outlook && html`<p>${outlook}</p>`}
+    html`${slot && stateLine(stateOf(request), request.reason && outlook)}
+    ${outlook && !request.reason ? html`<p>${outlook}</p>` : nothing}
     ${change && html`<p class="problem">${change}</p>`}
     ${text && html`<p><b dir="auto">${asked}</b> <q dir="auto">${text}</q></p>`}
     ${mayReply ? html`<p><button value="reply">${strings().changeReply}</button></p>` : nothing}

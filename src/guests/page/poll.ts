@@ -16,7 +16,11 @@ const chosenMark = (): TemplateResult =>
   html`<span class="state safe">${icons.safe}${strings().chosen}</span>`;
 
 /** The outcome, and what has changed since this person answered. */
-export function pollNewsOf(client: GuestClient, view: View, { items }: PollContent): TemplateResult {
+export function pollNewsOf(
+  client: GuestClient,
+  view: View,
+  { items, undecided }: PollContent,
+): TemplateResult {
   const { receipt } = client.person;
   const chosen = items.find(({ isChosen }) => isChosen);
   const changes = receipt?.changes?.map(({ was, item }) => {
@@ -32,7 +36,7 @@ export function pollNewsOf(client: GuestClient, view: View, { items }: PollConte
       <h2 dir="auto">${titleOf(chosen)}</h2>
       ${calendarButton(client, view, chosen)}
     </div>`
-  }${changes}`;
+  }${undecided && html`<p class="card result">${strings().undecided[undecided]}</p>`}${changes}`;
 }
 
 /** `hasAnswered`: dates without a reply are pointed out. Without `changed` nothing can be chosen. */

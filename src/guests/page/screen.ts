@@ -8,6 +8,7 @@ import type { GuestClient } from '../client.ts';
 import type { Draft } from '../draft.ts';
 import type { GuestPerson } from '../person.ts';
 import type { PollContent, SheetContent, Slot, View } from '../../services/guest-links/view.ts';
+import { isOnWaitingList } from '../person.ts';
 import { askBeforeBooking, askBeforeCancelling, askForReply } from './booking-questions.ts';
 import { calendarButton } from './calendar-button.ts';
 import { ageOf, titleOf } from './dates.ts';
@@ -142,7 +143,7 @@ export class GuestScreen {
       if (reply) await this.#withdraw(person, name => client.changeReply(name, request, reply, person));
     }
     if (choice !== 'cancel') return;
-    if (await askBeforeCancelling(nameOf(client, person), titleOfBooking(booking)))
+    if (await askBeforeCancelling(nameOf(client, person), titleOfBooking(booking), isOnWaitingList(request)))
       await this.#withdraw(person, name => client.cancel(name, request, person));
   }
   async #rename(person: GuestPerson): Promise<void> {
@@ -268,7 +269,8 @@ export class GuestScreen {
     const client = this.#client;
     const obstacle = this.#obstacleIn(content);
     const name = this.#draft?.name ?? client.answer.name;
-    const replies = this.#draft?.replies ?? client.answer.replies;
+    const closedAnswer = this.#isUncounted(view, content) ? client.person.received : client.answer;
+    const replies = content.isClosed ? closedAnswer.replies : (this.#draft?.replies ?? client.answer.replies);
     const submit = (event: Event): void => {
       event.preventDefault();
       if (content.items.some(({ id }) => id in replies)) void this.#vote(name, replies);
@@ -296,12 +298,18 @@ export class GuestScreen {
     return this.#client.person.isLeftOut || (content.kind === 'poll' && content.isClosed);
   }
 
+  /** The shown person's latest answer will not be ingested. */
+  #isUncounted(view: View, content: PollContent | SheetContent): boolean {
+    const { delivery, person } = this.#client;
+    // Until a member has seen it, it may be part of a closed poll's last ingested answers.
+    const isSeen = view.read.some(mark => person.sent?.part.startsWith(mark));
+    return this.#isShutOut(content) && ((delivery === 'sent' && isSeen) || delivery === 'unsent');
+  }
+
   #delivery(view: View, content: PollContent | SheetContent): unknown {
     const { delivery, person, isSignUpClosed } = this.#client;
     const isShutOut = this.#isShutOut(content);
     const ticked = this.#draft?.replies;
-    // Until a member has seen it, it may be part of a closed poll's last ingested answers.
-    const isSeen = view.read.some(mark => person.sent?.part.startsWith(mark));
     if (this.#sending === 'refused')
       return html`<p class="problem">${isSignUpClosed ? strings().signUpClosed : strings().tooMany}</p>`;
     if (this.#sending === 'empty') return html`<p class="problem">${strings().choiceNeeded}</p>`;
@@ -314,8 +322,7 @@ export class GuestScreen {
       );
     }
     if (delivery === 'none') return nothing;
-    if (isShutOut && ((delivery === 'sent' && isSeen) || delivery === 'unsent'))
-      return stateLine('uncounted');
+    if (this.#isUncounted(view, content)) return stateLine('uncounted');
     if (content.kind === 'poll') return stateLine(delivery === 'received' ? 'counted' : delivery);
     if (delivery === 'removed' || delivery === 'unsent') return stateLine(delivery);
     const slot = this.#justAsked;

@@ -212,6 +212,19 @@ const translate = () => ({
   clash: (name: string, title: string): string =>
     t('guestPage.clash', '{name} has already asked for a place at that time: {title}.', { name, title }),
   before: (was: string): string => t('guestPage.before', 'Before: {was}.', { was }),
+  undecided: {
+    counting: t('guestPage.undecided.counting', 'The last answers are being counted.'),
+    tie: t('guestPage.undecided.tie', 'It’s a tie, and none is chosen yet.'),
+  },
+  refusals: {
+    limit: t('guestPage.refusals.limit', 'You have reached the limit per person.'),
+    places: t('guestPage.refusals.places', 'This seat no longer exists.'),
+  },
+  leaving: {
+    question: t('guestPage.leaving.question', 'Leave the waiting list?'),
+    no: t('guestPage.leaving.no', 'Stay on it'),
+    yes: t('guestPage.leaving.yes', 'Leave waiting list'),
+  },
   cancelling: {
     question: t('guestPage.cancelling.question', 'Cancel this booking?'),
     no: t('guestPage.cancelling.no', 'Keep it'),

@@ -308,7 +308,7 @@ function rangeIn(text: string, at: number, remove: number): { readonly from: num
 
 function shownState(
   { isWithdrawn }: BookingRequest,
-  decided: 'reserved' | 'confirmed' | 'taken' | 'cancelled' | 'expired' | undefined,
+  decided: 'reserved' | 'confirmed' | 'taken' | 'refused' | 'cancelled' | 'expired' | undefined,
 ): Booking['state'] {
   if (isWithdrawn || decided === 'cancelled' || decided === 'expired') return 'cancelled';
   if (decided === 'taken') return 'refused';

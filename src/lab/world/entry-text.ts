@@ -28,6 +28,7 @@ function commandText(command: Command, nameOf: (deviceId: DeviceId) => string): 
     case 'reserve':
     case 'confirm':
     case 'cancel':
+    case 'refuse':
       // A booking request's id begins with its device's.
       return `${command.type} for ${nameOf(command.wish.split('.')[0] as DeviceId)}`;
     case 'transaction':

@@ -49,6 +49,8 @@ export type Locked =
   | { readonly type: 'acquired'; readonly lock: HeldLock }
   | { readonly type: 'held' }
   | { readonly type: 'refused'; readonly reason: string };
+/** Why a booking request gets no place. */
+export type RefusalReason = Extract<Command, { type: 'refuse' }>['reason'];
 export type Wished =
   | { readonly type: 'decided'; readonly state: WishState }
   | { readonly type: 'refused'; readonly reason: string };
@@ -290,6 +292,14 @@ export class RaftGroupClient {
   }
   cancel(requestId: string, done: (answer: Answer<Wished>) => void): void {
     this.ask({ type: 'cancel', wish: requestId }, answer => done(wishedOf(answer)));
+  }
+  refuse(
+    requestId: string,
+    resource: string,
+    reason: RefusalReason,
+    done: (answer: Answer<Wished>) => void,
+  ): void {
+    this.ask({ type: 'refuse', wish: requestId, resource, reason }, answer => done(wishedOf(answer)));
   }
   decisionOf(requestId: string): WishState | undefined {
     return this.#read(group => group.machine?.wish(requestId));

@@ -30,12 +30,14 @@ export interface Deciders extends Position {
 export const nameLengthMax = 200;
 
 export const placeIn = (state: WishState): number => ('place' in state ? state.place : 0);
-export const isSame = (a: WishState, b: WishState): boolean => a.type === b.type && placeIn(a) === placeIn(b);
+const outcomeOf = (state: WishState): string => (state.type === 'refused' ? state.reason : state.type);
+export const isSame = (a: WishState, b: WishState): boolean =>
+  outcomeOf(a) === outcomeOf(b) && placeIn(a) === placeIn(b);
 
 const version = 1;
 
 export function encodeEntry({ state, resource, ...position }: Entry): Value {
-  return [version, state.type, resource, placeIn(state), ...positionValues(position)];
+  return [version, outcomeOf(state), resource, placeIn(state), ...positionValues(position)];
 }
 /** The null is where version 1.5 has the leader's wall time. */
 function positionValues({ accessHash, authority, epoch, signer, member, index }: Position): Value[] {
@@ -61,6 +63,7 @@ export function decodeEntry(requestId: string, value: Value): Entry | undefined 
     index,
   };
   if (type === 'taken' || type === 'cancelled' || type === 'expired') return { ...entry, state: { type } };
+  if (type === 'limit' || type === 'places') return { ...entry, state: { type: 'refused', reason: type } };
   const isPlace = place >= 1 && place <= placesMax;
   return type === 'confirmed' && isPlace ? { ...entry, state: { type, place } } : undefined;
 }

@@ -1,6 +1,6 @@
 /**
  * Books a resource that has fewer places in its sheet than the Raft group has offered. The group never lowers
- * that number, and released members would refuse a command that does. So a request for any place counts the
+ * that number. So a request for any place counts the
  * owners first, under a lock that keeps other devices from counting at the same time.
  */
 import type { RaftGroupClient } from '../../replica/raft-group/client.ts';

@@ -69,6 +69,8 @@ beforeEach(async () => {
     put: (key: string) => noted.push(key),
     decisionOf: (name: string) => requests.get(name),
     hasRoom: () => true,
+    owners: () => new Map(),
+    offered: () => 0,
     setAlike: () => undefined,
     unsettled: () => [],
     book: (name: string, _: unknown, done: () => void) =>

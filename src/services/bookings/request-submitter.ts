@@ -1,7 +1,8 @@
 /**
  * Submits the booking requests of all sheets to the Raft group, including other devices' requests: an author
  * may be offline when the group's leader is reached. The group decides each id once, so any number of devices
- * can submit the same request. Each sheet has a `SheetSubmitter`, and SPEC.md has the rules.
+ * can submit the same request. Undecided ones are left to the leader (decider-duty.ts).
+ * Each sheet has a `SheetSubmitter`, and SPEC.md has the rules.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { RaftGroupClient, WishState } from '../../replica/raft-group/client.ts';
@@ -9,11 +10,11 @@ import type { SyncStatus } from '../../replica/status.ts';
 import { hasAnswer, readAnswer, type Answer } from './answers.ts';
 import { readRequests, type BookingRequest } from './booking-sheet.ts';
 import { noteConflicts, unnoted } from './conflicts.ts';
+import { DeciderDuty } from './decider-duty.ts';
 import type { Asker, Sheets, Timers } from './submitter-ports.ts';
 import { PlacesAlike } from './places-alike.ts';
 import { noteSeen } from './seen-confirmations.ts';
 import { needsDecision, SheetSubmitter } from './sheet-submitter.ts';
-import { moveUp } from './waiting-list.ts';
 
 export const isAmong = (peers: SyncStatus['peers'], device: DeviceId): boolean =>
   peers.some(({ deviceId, state }) => deviceId === device && state !== 'gone');
@@ -31,6 +32,7 @@ export class RequestSubmitter {
   readonly #timers: Timers;
   readonly #submitters = new Map<DocumentId, SheetSubmitter>();
   readonly #alike = new PlacesAlike();
+  readonly #duty: DeciderDuty;
   readonly #unsubscribe: () => void;
   #epoch = '';
   #isScheduled = false;
@@ -40,6 +42,7 @@ export class RequestSubmitter {
     this.#asker = asker;
     this.#client = client;
     this.#timers = timers;
+    this.#duty = new DeciderDuty(timers, () => this.schedule());
     this.#unsubscribe = sheets.subscribe(() => this.schedule(listDelayMs));
     this.schedule();
   }
@@ -61,16 +64,17 @@ export class RequestSubmitter {
     if (epoch !== this.#epoch) for (const { index } of this.#submitters.values()) index.reset();
     this.#epoch = epoch;
     const sheets = this.#sheets.list();
+    const hasDecider =
+      client && view?.state === 'member' && sheets.length > 0 && this.#asker.persons !== undefined;
+    const duty = hasDecider ? this.#duty.update(client, view) : 'stand-in';
     for (const { documentId } of sheets) {
       const submitter = this.#submitterOf(documentId);
       const { values } = submitter;
       // Before anything is submitted, so that a later request does not take a freed place from the list (BOOK8).
-      if (client !== undefined && view?.decides === true)
-        for (const step of moveUp(values.document, documentId, client, this.#asker.wallMs?.() ?? 0))
-          values.transact(step);
+      if (client !== undefined && view?.decides === true) submitter.moveUp(client, duty);
       if (submitter.update()) this.#alike.read(documentId, values.document);
       if (client !== undefined && view?.state === 'member')
-        submitter.submit(client, view.leader?.isReachable === true);
+        submitter.submit(client, view.leader?.isReachable === true, duty);
       const { recorded } = this.#asker;
       // A leader records its decisions in its own log, which no key rotation cuts off while it stays.
       const isExposed = recorded !== undefined && view?.role !== 'leader';

@@ -3,20 +3,25 @@
  * request-planner.ts chooses. A **hold** is a timed reservation. A **ticket** is a place that a device has
  * booked ahead for offline sign-up.
  */
-import { isGuestId, type DocumentId } from '../../base/ids.ts';
+import { isGuestId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { RaftGroupClient, WishState } from '../../replica/raft-group/client.ts';
+import type { RaftGroupClient, RefusalReason, WishState } from '../../replica/raft-group/client.ts';
 import { releaseKeyOf } from '../../replica/raft-group/person-keys.ts';
 import {
   confirmRequest,
   deviceOf,
   earlier,
+  ownersOf,
+  poolResolver,
   readShownSlots,
+  readSlots,
   markWithdrawn,
   type SheetSlot,
   type BookingRequest,
 } from './booking-sheet.ts';
 import { DateClaims } from './date-claims.ts';
+import type { Duty } from './decider-duty.ts';
+import { judge, limitOf, type SheetFacts, type SlotFacts, type Verdict } from './sheet-rules.ts';
 import { isOnline, type Asker, type SheetValues, type Timers } from './submitter-ports.ts';
 import { bookWithinPlaces } from './fewer-places.ts';
 import { hasOfflineSignUp } from './held-tickets.ts';
@@ -24,6 +29,7 @@ import { SeenConfirmations } from './seen-confirmations.ts';
 import { jointBookings, nextStep } from './together.ts';
 import { RequestIndex } from './request-index.ts';
 import { planSubmissions, type OpenRequest, type Supply } from './request-planner.ts';
+import { isPromoted, isWaiting, moveUp, readWaiters, type Waiter } from './waiting-list.ts';
 
 /** After a submission that was refused or got no answer. */
 const retryMs = 2000;
@@ -45,6 +51,8 @@ export class SheetSubmitter {
   readonly #timers: Timers;
   readonly #wake: (afterMs: number) => void;
   #slots = new Map<string, SheetSlot>();
+  /** The slot that people see for a request, which may be a seat of one of `#slots`. Undefined if it is deleted. */
+  #shownSlotOf: (request: BookingRequest) => SheetSlot | undefined = () => undefined;
   /** Every request that may need work. One leaves when it needs none, and returns when it or a slot changes. */
   readonly #open = new Map<string, BookingRequest>();
   /** The joint bookings that have not ended. */
@@ -75,6 +83,10 @@ export class SheetSubmitter {
     if (type === 'reset') {
       const slots = readShownSlots(this.values.document, this.#documentId);
       this.#slots = new Map(slots.map(one => [one.resource, one]));
+      const shown = readSlots(this.values.document, this.#documentId, []).slots;
+      const byResource = new Map(shown.map(one => [one.resource, one]));
+      const resolve = poolResolver(shown);
+      this.#shownSlotOf = request => byResource.get(resolve(request).resource);
       this.#joint = jointBookings(requests.toSorted(earlier));
       this.#open.clear();
       this.claims.readDates();
@@ -85,8 +97,25 @@ export class SheetSubmitter {
     return type === 'reset';
   }
 
+  /** Gives free places to those who wait, and takes removed members off the lists (BOOK8, BOOK10). */
+  moveUp(client: RaftGroupClient, duty: Duty): void {
+    const devicesOf = this.#devicesOf();
+    if (devicesOf === undefined || duty === 'leave' || duty === 'starting') return;
+    const removed = this.#asker.removed?.() ?? [];
+    const steps = moveUp(this.values.document, this.#documentId, client, this.#asker.wallMs?.() ?? 0, {
+      isRemoved: device => devicesOf(device).every(one => removed.includes(one)),
+      // A booking of an earlier epoch gets its place back first.
+      isInFlight: name =>
+        this.#attempts.get(name) === 'in-flight' || this.#asker.placeBefore?.(name) !== undefined,
+    });
+    for (const step of steps) this.values.transact(step);
+  }
+  #devicesOf(): ((device: DeviceId) => readonly DeviceId[]) | undefined {
+    return this.#asker.persons ? this.#asker.persons() : device => [device];
+  }
+
   /** Nothing is submitted without a leader: requests would queue in the order of their arrival. */
-  submit(client: RaftGroupClient, hasLeader: boolean): void {
+  submit(client: RaftGroupClient, hasLeader: boolean, duty: Duty): void {
     const { postponed, edits } = this.#advanceJointBookings(client);
     const open = [...this.#open.values()].sort(earlier);
     if (hasLeader) {
@@ -101,23 +130,83 @@ export class SheetSubmitter {
       if (this.#needsWork(client, bookingRequest)) {
         const request = postponed.has(bookingRequest.name)
           ? undefined
-          : this.#requestOf(client, bookingRequest);
+          : this.#requestOf(client, bookingRequest, duty);
         if (request !== undefined) requests.push(request);
       } else if (hasLeader) this.#open.delete(bookingRequest.name);
     if (hasLeader) {
-      for (const request of planSubmissions(requests, resource => this.#supplyOf(client, resource)))
+      const verdicts = this.#judge(client, requests, duty);
+      const allowed = requests.filter(({ request }) => !verdicts.has(request.name));
+      for (const request of planSubmissions(allowed, resource => this.#supplyOf(client, resource)))
         this.#send(client, request);
+      for (const { request, progress } of requests) {
+        const verdict = verdicts.get(request.name) ?? 'wait';
+        if (verdict !== 'wait' && progress === 'ready') this.#refuse(client, request, verdict);
+      }
       edits.push(...this.claims.corrections(client, open));
     }
     if (edits.length > 0) this.values.transact(document => edits.forEach(edit => edit(document)));
+  }
+
+  #judge(client: RaftGroupClient, requests: readonly OpenRequest[], duty: Duty): Map<string, Verdict> {
+    const { document } = this.values;
+    const undecided = requests.filter(({ state, isInherited }) => state === undefined && !isInherited);
+    if (undecided.length === 0) return new Map();
+    const waiters = readWaiters(document, this.#documentId).filter(one => isWaiting(document, one, client));
+    const limit = limitOf(document);
+    const devicesOf = this.#devicesOf();
+    const lacksFacts = (limit > 0 || waiters.length > 0) && (duty === 'starting' || devicesOf === undefined);
+    if (duty === 'leave' || lacksFacts)
+      return new Map(undecided.map(({ request }) => [request.name, 'wait']));
+    const slots = new Map<SheetSlot | undefined, SlotFacts>();
+    const facts: SheetFacts = {
+      limit,
+      slotOf: request => {
+        const slot = this.#shownSlotOf(request);
+        const known = slots.get(slot) ?? this.#factsOf(client, slot, waiters);
+        slots.set(slot, known);
+        return known;
+      },
+      isPromoted: ({ name }) => isPromoted(document, name),
+      personOf: device => devicesOf?.(device)[0] ?? device,
+      standing: () =>
+        [...this.index.requests.values()].filter(
+          request =>
+            !request.isWithdrawn &&
+            ('place' in (client.decisionOf(request.name) ?? {}) ||
+              this.#inheritedPlace(client, request) !== undefined),
+        ),
+    };
+    return judge(requests, facts);
+  }
+  #factsOf(client: RaftGroupClient, slot: SheetSlot | undefined, waiters: readonly Waiter[]): SlotFacts {
+    const { resource = '', places = 0, kind, pool, when } = slot ?? {};
+    const owners = [...(slot ? ownersOf(client, slot).values() : [])];
+    const isComing = slot !== undefined && (when?.endMs ?? Infinity) > (this.#asker.wallMs?.() ?? 0);
+    return {
+      key: resource,
+      // A request for a pooled slot names the pool's seat.
+      places: slot === undefined || pool ? Infinity : places,
+      free: Math.max(0, places - owners.length),
+      held: kind === 'tickets' ? owners.filter(name => !this.index.requests.has(name)).length : 0,
+      isReduced: slot !== undefined && client.offered(resource) > places,
+      isComing,
+      firstWaiter: isComing ? waiters.find(one => one.resource === resource) : undefined,
+    };
+  }
+  #refuse(client: RaftGroupClient, { name, resource }: BookingRequest, reason: RefusalReason): void {
+    this.#attempts.set(name, 'in-flight');
+    client.refuse(name, resource, reason, answer =>
+      answer.ok && answer.value.type !== 'refused' ? void this.#attempts.delete(name) : this.#backOff(name),
+    );
   }
 
   /** Whether only a change of the sheet or of the Raft group can get this open request any further. */
   isBlocked(client: RaftGroupClient, stored: BookingRequest): boolean {
     if (!this.#needsWork(client, stored)) return true;
     if (client.decisionOf(stored.name) !== undefined) return false;
+    if (isHold(stored) && !isOnline(this.#asker, stored.deviceId)) return true;
     const request = this.claims.route(stored) ?? stored;
-    if (!this.#canBeBooked(client, request)) return true;
+    if (!this.#canBeDecided(client, request)) return true;
     if (request.place !== 0 || !request.waitsForTickets) return false;
     // It waits while the only places left are tickets that devices hold (BOOK4).
     const { free, held, isReturning } = this.#supplyOf(client, request.resource);
@@ -125,9 +214,6 @@ export class SheetSubmitter {
   }
 
   #needsWork(client: RaftGroupClient, request: BookingRequest): boolean {
-    // Only its author asks for a hold.
-    const isHold = request.isHeld && !request.isWanted && !request.isWithdrawn;
-    if (isHold && request.deviceId !== this.#asker.deviceId) return false;
     return (
       needsDecision(request, client.decisionOf(request.name)) ||
       unrecordedRelease(client, request) !== undefined
@@ -135,16 +221,24 @@ export class SheetSubmitter {
   }
 
   /** Undefined if it cannot be submitted as the sheet is now. */
-  #requestOf(client: RaftGroupClient, stored: BookingRequest): OpenRequest | undefined {
+  #requestOf(client: RaftGroupClient, stored: BookingRequest, duty: Duty): OpenRequest | undefined {
+    const isDecider = duty === 'decide' || duty === 'starting';
+    // A hold is of use only while its author is there to confirm it.
+    const isAuthorThere = isDecider
+      ? isOnline(this.#asker, stored.deviceId)
+      : stored.deviceId === this.#asker.deviceId;
+    if (isHold(stored) && !isAuthorThere) return undefined;
     const state = client.decisionOf(stored.name);
     const place = this.#inheritedPlace(client, stored);
     const isInherited = place !== undefined;
     const request = state === undefined && !isInherited ? this.claims.route(stored) : stored;
     if (request === undefined) return undefined;
-    if (state === undefined && (request.isWithdrawn || !this.#canBeBooked(client, request))) return undefined;
+    if (state === undefined && (request.isWithdrawn || !this.#canBeDecided(client, request)))
+      return undefined;
+    if (isInherited && !this.#canBeBooked(client, request)) return undefined;
     const progress =
       this.#attempts.get(request.name) ??
-      (!isInherited && this.#isLeftToAuthor(request) ? 'left-to-author' : 'ready');
+      (!isInherited && !isDecider && this.#isLeftToAuthor(request) ? 'left-to-author' : 'ready');
     return { request: isInherited ? { ...request, place } : request, state, isInherited, progress };
   }
   #inheritedPlace(client: RaftGroupClient, { name, isWithdrawn }: BookingRequest): number | undefined {
@@ -152,6 +246,11 @@ export class SheetSubmitter {
   }
   #canBeBooked(client: RaftGroupClient, { place, resource }: BookingRequest): boolean {
     return place <= (this.#slots.get(resource)?.places ?? -1) && client.hasRoom(resource);
+  }
+  /** Also one for a seat that its slot no longer has, which is refused. */
+  #canBeDecided(client: RaftGroupClient, request: BookingRequest): boolean {
+    const hasSeats = this.#shownSlotOf(request)?.kind === 'seats';
+    return this.#canBeBooked(client, hasSeats ? { ...request, place: 0 } : request);
   }
   #isLeftToAuthor({ name, deviceId, isWanted, isWithdrawn }: BookingRequest): boolean {
     if (deviceId === this.#asker.deviceId || isGuestId(deviceId)) return false;
@@ -242,6 +341,9 @@ export class SheetSubmitter {
     });
   }
 }
+
+const isHold = ({ isHeld, isWanted, isWithdrawn }: BookingRequest): boolean =>
+  isHeld && !isWanted && !isWithdrawn;
 
 /** The signed statement of who released it for its author, if the Raft group lacks that. */
 function unrecordedRelease(

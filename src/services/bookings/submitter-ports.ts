@@ -46,6 +46,11 @@ export interface Asker {
   conflicts?(): RaftGroupView['conflicts'];
   /** The devices that a key rotation has removed, once all that they wrote before it has arrived. */
   removed?(): readonly DeviceId[];
+  /**
+   * Returns a function that lists all devices of a device's owner. Undefined while the statements about them are
+   * being verified. Without it, as in the Lab, each device is a person, and every member submits.
+   */
+  persons?(): ((device: DeviceId) => readonly DeviceId[]) | undefined;
   /** Milliseconds since 1970. This device promotes nobody from the waiting list of a slot that is over. */
   wallMs?(): number;
 }

@@ -139,6 +139,8 @@ class Member {
     const client = {
       decisionOf: (name: string) => bookings.wish(name),
       hasRoom: () => true,
+      owners: (resource: string) => bookings.owners(resource),
+      offered: (resource: string) => bookings.places(resource),
       setAlike: () => undefined,
       unsettled: () => [],
       book: (name: string, { resource, ttlMs }: { resource: string; ttlMs?: number }, done: Done) =>

@@ -87,6 +87,7 @@ function club(places = 1) {
           sheet(session).slots[0]!,
           person(session, who),
           requestId ?? new Uint8Array(7).fill(count),
+          group,
         ),
       ),
     promote: (session: ContentSession, wallMs = 0) => {
@@ -149,7 +150,7 @@ test('a person who loses the freed place to a quicker booking stays first in lin
   expect([owners(), waiting()]).toEqual([['Cleo'], ['Dev']]);
 });
 
-test('[BOOK8] a single-attempt entry keeps its given request id, and is not spent on a place that an earlier request gets', () => {
+test('[BOOK8] a single-attempt entry keeps its given request id, and is not spent on a place that a request before it gets', () => {
   const { ana, offer, book, wait, promote, submit, owners, waiting, run, group } = club();
   offer();
   const requestId = `${ana.deviceId}.0123456789abcd00`;
@@ -161,6 +162,21 @@ test('[BOOK8] a single-attempt entry keeps its given request id, and is not spen
   run(ana, document => markWithdrawn(document, earlier));
   for (const step of [submit, promote, submit]) step(ana);
   expect([group.wish(requestId)?.type, waiting()]).toEqual(['confirmed', ['Cleo']]);
+});
+
+test('[BOOK8] an earlier request that arrives after the entry does not get the place', () => {
+  const { ana, bo, meet, offer, book, wait, promote, sheet } = club();
+  offer();
+  meet();
+  book(bo, 'Offline');
+  wait(ana, 'Guest', `${ana.deviceId}.0123456789abcd00`);
+  meet();
+  promote(ana);
+  expect(
+    sheet(ana)
+      .requests.map(({ who }) => who)
+      .sort(),
+  ).toEqual(['Guest', 'Offline']);
 });
 
 test('leaving the list while another device promotes the entry passes the place on', () => {

@@ -1,14 +1,13 @@
 /**
  * Waiting lists. The Raft group knows nothing of them: an entry is a value in the sheet, outside the map of
- * booking requests (stored as `wishes`), which every version submits at once. When a place is free, any tab
+ * booking requests (stored as `wishes`), which are submitted at once. When a place is free, the decider
  * turns the first entry into a request.
  *
  * That request's id is derived from the entry, and the group decides an id once. So two tabs that promote one
  * entry make one booking. If someone else was quicker, the request is *taken* for good; the entry keeps its
  * position, and its next **attempt** has the next id.
  *
- * A guest's entry has a single attempt, under the id that their request has anyway (BOOK8). Released versions
- * withdraw any other request of that guest, and add that one if it is missing.
+ * A guest's entry has a single attempt, under the id that their request has anyway (BOOK8).
  */
 import { toHex } from '../../base/bytes.ts';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
@@ -22,7 +21,6 @@ import {
   dismissRequest,
   readSlots,
   resourceOf,
-  turnOf,
   wallMsOf,
   markWithdrawn,
   type SheetSlot,
@@ -38,6 +36,8 @@ export interface Waiter {
   readonly colour: number;
   readonly wallMs: number;
   readonly hasLeft: boolean;
+  /** The ids of the requests that were already in line when it joined. All others come after it (BOOK8). */
+  readonly after: readonly string[];
 }
 
 /** The last two digits of an id count the attempts. */
@@ -45,7 +45,6 @@ const attemptsMax = 256;
 const attemptName = (name: string, attempt: number): string =>
   name.slice(0, -2) + attempt.toString(16).padStart(2, '0');
 
-/** Released versions skip such an entry, since its id does not end in `00`. */
 const singleSuffix = '.single';
 export const singleEntryOf = (requestId: string): string => requestId + singleSuffix;
 /** Undefined for an entry with several attempts. */
@@ -60,12 +59,16 @@ function* attemptsOf({ name }: Waiter): Iterable<string> {
 
 const entries = (document: Document) => document.map('waiting');
 
-/** `random`: 7 bytes, or the id of the request that is its single attempt. Returns the entry's id. */
+/**
+ * `random`: 7 bytes, or the id of the request that is its single attempt. With `group`, it comes
+ * after the requests that are undecided. Returns the entry's id.
+ */
 export function joinWaitingList(
   document: Document,
-  { key }: SheetSlot,
+  { key, pool }: SheetSlot,
   { deviceId, who, colour, wallMs }: Pick<Waiter, 'deviceId' | 'who' | 'colour' | 'wallMs'>,
   random: Uint8Array | string,
+  group?: Pick<Decisions, 'decisionOf'>,
 ): string {
   const name =
     typeof random === 'string' ? singleEntryOf(random) : `${deviceId}.${toHex(random.subarray(0, 7))}00`;
@@ -77,11 +80,25 @@ export function joinWaitingList(
   entry.set('for', key);
   entry.set('who', [who, colour]);
   entry.set('at', Math.max(wallMs, last + 1));
+  const requests = document.map('wishes');
+  const after = requests.keys().filter(id => {
+    const request = requests.map(id);
+    const isForSlot =
+      request.get('for') === (pool?.key ?? key) && (!pool || request.get('place') === pool.place);
+    return isForSlot && request.get('withdrawn') !== true && group !== undefined && !group.decisionOf(id);
+  });
+  if (after.length > 0) entry.set('after', after);
   return name;
 }
 
 export function leaveWaitingList(document: Document, name: string): void {
   entries(document).map(name).set('left', true);
+}
+
+/** Somebody else does that. The mark shows in the log that a person did, and no device by itself. */
+export function takeOffWaitingList(document: Document, name: string): void {
+  leaveWaitingList(document, name);
+  entries(document).map(name).set('cancelledFor', true);
 }
 
 /** Every entry there ever was, the earliest first. */
@@ -95,7 +112,8 @@ export function readWaiters(document: Document, documentId: DocumentId): readonl
       if (!name.endsWith('00') && !name.endsWith(singleSuffix)) return [];
       const [who, colour] = profileOf(entry.get('who'));
       const [wallMs = 0, hasLeft] = [wallMsOf(entry.get('at')), entry.get('left') === true];
-      return [{ name, deviceId, resource: resourceOf(documentId, key), who, colour, wallMs, hasLeft }];
+      const after = [entry.get('after') as unknown].flat().filter(id => typeof id === 'string');
+      return [{ name, deviceId, resource: resourceOf(documentId, key), who, colour, wallMs, hasLeft, after }];
     })
     .sort((a, b) => a.wallMs - b.wallMs || (a.name < b.name ? -1 : 1));
 }
@@ -123,6 +141,13 @@ export function memberEntryOf(document: Document, requestId: string): DocumentMa
 export const isPromoted = (document: Document, requestId: string): boolean =>
   entries(document).has(attemptName(requestId, 0)) || entries(document).has(singleEntryOf(requestId));
 
+export interface Circumstances {
+  /** The owner of this device is no longer a member. */
+  readonly isRemoved?: (device: DeviceId) => boolean;
+  /** This request has been submitted. */
+  readonly isInFlight?: (requestId: string) => boolean;
+}
+
 /**
  * The transactions that promote the first entries of a sheet's lists to requests. None once they have been
  * applied.
@@ -132,6 +157,7 @@ export function moveUp(
   documentId: DocumentId,
   group: Decisions,
   wallMs: number,
+  { isRemoved = () => false, isInFlight = () => false }: Circumstances = {},
 ): ((document: Document) => void)[] {
   const waiters = readWaiters(document, documentId);
   const steps: ((document: Document) => void)[] = [];
@@ -140,6 +166,15 @@ export function moveUp(
     requests.has(name) && requests.map(name).get(flag) !== true;
   for (const waiter of waiters) {
     const current = attemptOf(waiter, group);
+    if (
+      !waiter.hasLeft &&
+      current !== undefined &&
+      group.decisionOf(current) === undefined &&
+      isRemoved(waiter.deviceId)
+    ) {
+      steps.push(edited => leaveWaitingList(edited, waiter.name));
+      if (requests.has(current)) steps.push(edited => markWithdrawn(edited, current));
+    }
     // It left while another tab promoted it.
     if (waiter.hasLeft && current !== undefined && lacks(current, 'withdrawn'))
       steps.push(edited => markWithdrawn(edited, current));
@@ -148,7 +183,7 @@ export function moveUp(
       if (lacks(lost, 'away')) steps.push(edited => dismissRequest(edited, lost));
     }
   }
-  const waiting = waiters.filter(waiter => isWaiting(document, waiter, group));
+  const waiting = waiters.filter(waiter => isWaiting(document, waiter, group) && !isRemoved(waiter.deviceId));
   if (waiting.length === 0) return steps;
   const sheet = readSlots(document, documentId);
   const awaited = new Set(waiting.map(({ resource }) => resource));
@@ -156,21 +191,21 @@ export function moveUp(
     const { resource, places, kind, when } = slot;
     if (!awaited.has(resource) || (when?.endMs ?? Infinity) < wallMs) continue;
     const undecided = sheet.requests.filter(
-      request =>
-        request.resource === resource && !request.isWithdrawn && group.decisionOf(request.name) === undefined,
+      request => request.resource === resource && group.decisionOf(request.name) === undefined,
     );
     const free = places - ownersOf(group, slot).size;
     for (const [promoted, waiter] of waiting.filter(one => one.resource === resource).entries()) {
-      // These are submitted first, so the attempt would be lost to them (BOOK8).
+      // A request that was made offline comes after the list, however early it was made (BOOK8).
       const ahead = undecided.filter(
-        request =>
-          isPromoted(document, request.name) ||
-          (!request.isHeld && request.place <= places && turnOf(request) <= waiter.wallMs),
+        ({ name, isWithdrawn, isHeld }) =>
+          isInFlight(name) ||
+          (!isWithdrawn && (isPromoted(document, name) || (!isHeld && waiter.after.includes(name)))),
       );
       if (promoted + ahead.length >= free) break;
       const random = attemptOf(waiter, group) ?? waiter.name;
+      const place = kind === 'slot' ? 1 : 0;
       steps.push(
-        edited => void addRequest(edited, { ...waiter, slot, random, place: kind === 'slot' ? 1 : 0 }),
+        edited => void addRequest(edited, { ...waiter, slot, random, place, waitsForTickets: true }),
       );
     }
   }

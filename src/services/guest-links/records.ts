@@ -5,6 +5,7 @@
  */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
+import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { blankAnswer, nameKeyOf, parseAnswer, type GuestAnswer } from './answer.ts';
@@ -61,7 +62,17 @@ export function readGuest(document: Document, id: DeviceId): Guest | undefined {
       kept: [],
       isRemoved: true,
     };
-  const value = versions.get(key);
+  return guestIn(id, versions.get(key));
+}
+
+/** The write of the answer that counts, which names the member's device that stored it. */
+export function writeOf(document: Document, id: DeviceId): OpId | undefined {
+  const versions = guestsOf(document).map(id);
+  return versions.register(versions.keys().at(-1) ?? '').write;
+}
+
+/** Reads one stored revision. */
+export function guestIn(id: DeviceId, value: Value | undefined): Guest | undefined {
   const [json, receivedMs, times, kept, carried, enteredBy] = Array.isArray(value)
     ? (value as readonly Value[])
     : [];

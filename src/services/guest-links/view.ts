@@ -46,13 +46,15 @@ export interface Reach {
 }
 
 /**
- * `refused`: it was never put to the Raft group (GUEST6). `cancelled`: by a member. `conflict`: two Raft
+ * `refused`: by a rule of the sheet, or a limit on all guests (GUEST6). `cancelled`: by a member. `conflict`: two Raft
  * leaders, before and after a takeover, have given its place to two people.
  */
 export type RequestState = 'received' | 'confirmed' | 'taken' | 'refused' | 'cancelled' | 'conflict';
 
 export interface ReceivedRequest extends GuestRequest {
   readonly state: RequestState;
+  /** Why it is `refused`, if by the limit per person, or since its seat no longer exists. */
+  readonly reason?: 'limit' | 'places' | undefined;
   /** While it is `received`: how many undecided requests before it may get its place (GUEST18). */
   readonly ahead?: number | undefined;
   /** While it is on the waiting list, from 1. Its state is then `received` (GUEST23). */
@@ -81,6 +83,8 @@ export interface PollContent {
   readonly description: string;
   readonly choice: 'one' | 'several' | 'dates';
   readonly isClosed: boolean;
+  /** Why a closed poll has no chosen item. `counting`: its last answers are not in yet (GUEST6). */
+  readonly undecided?: 'counting' | 'tie' | undefined;
   readonly items: readonly (Item & {
     readonly yes: number;
     readonly maybe: number;

@@ -185,12 +185,13 @@ class Families {
         });
         break;
       case 'togglePoll':
-        documents
-          .valuesOf(pollId)
-          .transact(
-            document =>
-              void setClosed(by, !Array.isArray(document.root.get('closed')), new Directory(), 0)(document),
-          );
+        documents.valuesOf(pollId).transact(
+          document =>
+            void setClosed(by, !Array.isArray(document.root.get('closed')), new Directory(), {
+              awaitsGuests: true,
+              atMs: 0,
+            })(document),
+        );
         break;
       case 'deletePoll':
         await member.mailbox.sync();

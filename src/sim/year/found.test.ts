@@ -6,6 +6,7 @@ import { runPeople } from './people/neighbours.ts';
 import { planPeople } from './people/plan.ts';
 import { planYear, settingsOf } from './plan.ts';
 import { planPotluck, runPotluck } from './potluck.ts';
+import { planRules, runRules } from './rules.ts';
 import { runYear } from './scenario.ts';
 import { planSignUps, runSignUps } from './sign-ups.ts';
 import { planPhones, runPhones } from './tabs/phones.ts';
@@ -73,6 +74,12 @@ test('[BOOK6] [GUEST20] [GUEST21] closing sign-ups, replies and booking for othe
   const { violation, counts } = await runSignUps(planSignUps('4'));
   expect(violation).toBeUndefined();
   expect(Object.keys(counts).sort()).toEqual(['bookingsForOthers', 'closedChecks']);
+});
+
+test('[BOOK8] [BOOK9] [BOOK10] every decision keeps the sheet’s rules as the decider knew them', async () => {
+  const { violation, counts } = await runRules(planRules('1'));
+  expect(violation).toBeUndefined();
+  expect(Object.keys(counts).sort()).toEqual(['promotions', 'refusals', 'removals', 'takenChecks']);
 });
 
 test('[GUEST20] [GUEST23] guests move up the waiting list in order, and see only shared replies', async () => {

@@ -6,6 +6,7 @@ import { Club } from './club.ts';
 import { runPeople } from './people/neighbours.ts';
 import { episodes, planPeople } from './people/plan.ts';
 import { features, pairs, planYear, settingsOf, type YearPlan } from './plan.ts';
+import { planRules, runRules } from './rules.ts';
 import { inSteps, traced, type Story } from './steps.ts';
 import { violationIn } from './violation.ts';
 import { VirtualWorld } from './world.ts';
@@ -62,6 +63,7 @@ const acts: Readonly<Record<string, Pick<AsyncScenario, 'run' | 'shrink'>>> = {
   clash: inSteps(planClash, runClash),
   season: inSteps(planSeason, runSeason),
   potluck: inSteps(planPotluck, runPotluck),
+  rules: inSteps(planRules, runRules),
   arrival: { run: traced(planArrival, runArrival) },
 };
 

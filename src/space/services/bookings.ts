@@ -4,6 +4,9 @@ import { catalogueIdOf, deviceIdOf, isId, type DocumentId } from '../../base/ids
 import type { Asker, Sheets } from '../../services/bookings/submitter-ports.ts';
 import { isAmong, RequestSubmitter } from '../../services/bookings/request-submitter.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
+import { PersonCopies } from '../persons/person-copies.ts';
+import { verifierOf } from '../persons/signatures.ts';
+import { RecurringJob } from '../runtime/jobs.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { RaftGroupService } from './raft-group.ts';
@@ -18,6 +21,10 @@ export class BookingService implements Service {
   /** The sheets or the Raft group have changed since the deciders were recorded. */
   #isChanged = true;
   #wasUnverified = false;
+  readonly #persons: PersonCopies;
+  /** `stale`: the catalogue has changed since the statements about persons were verified. */
+  #personsState: 'stale' | 'reading' | 'read' = 'stale';
+  #personsJob: RecurringJob | undefined;
   readonly #catalogue: ReturnType<Sheets['valuesOf']>;
   readonly #runtime: SpaceRuntime;
 
@@ -27,6 +34,8 @@ export class BookingService implements Service {
     group.confirmers.handlesSheets = true;
     this.#catalogue = runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, runtime.spaceId));
     for (const source of [group, this.#catalogue]) source.subscribe(() => (this.#isChanged = true));
+    this.#persons = new PersonCopies(this.#catalogue, runtime.spaceId, verifierOf(runtime.platform));
+    this.#catalogue.subscribe(() => (this.#personsState = 'stale'));
     group.subscribe(() => this.submitter?.schedule());
     runtime.documents.valuesOf(group.decisions.record.documentId).subscribe(() => this.submitter?.schedule());
     runtime.use(this).attach();
@@ -36,6 +45,17 @@ export class BookingService implements Service {
     const { documents, driver, jobs, platform, replica } = this.#runtime;
     const { client, decisions, tuning } = this.group;
     if (replica.isReader || driver.isClosed) return;
+    this.#personsState = 'stale';
+    this.#personsJob = new RecurringJob(jobs, 'reading whose bookings are whose', async () => {
+      const { gate, group } = replica;
+      await this.#persons.read(
+        group?.view().founderKey,
+        gate?.access.writers,
+        this.#runtime.locks.storedPersons,
+      );
+      if (this.#personsState === 'reading') this.#personsState = 'read';
+      this.submitter?.schedule();
+    });
     const asker: Asker = {
       deviceId: replica.deviceId,
       group: { view: () => replica.group?.view() },
@@ -48,6 +68,7 @@ export class BookingService implements Service {
         const hasAccessLists = replica.gate?.access.accessLists.every(({ batch }) => replica.has(batch.id));
         return hasAccessLists === true ? replica.removedDevices : [];
       },
+      persons: () => this.#readPersons(),
       conflicts: () => decisions.record.conflicts(),
     };
     const sheets = (this.#sheets = sheetsOf(this.#catalogue, documents));
@@ -61,6 +82,15 @@ export class BookingService implements Service {
         after: (ms, run) => void jobs.after(ms, run),
       },
     );
+  }
+  #readPersons(): ReturnType<NonNullable<Asker['persons']>> {
+    if (this.#personsState === 'read' || !this.#catalogue.document.root.has('persons'))
+      return device => this.#persons.devicesOf(device);
+    if (this.#personsState === 'stale') {
+      this.#personsState = 'reading';
+      void this.#personsJob?.run();
+    }
+    return undefined;
   }
   /** A decision shows once it is stored. The default suits a caller that asks again by itself. */
   knownDecisions(

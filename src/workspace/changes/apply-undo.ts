@@ -18,12 +18,16 @@ export type RevertText = (textId: DocumentId, edit: TextEdit) => (() => void) | 
 
 const nextCounterOf = ({ context }: Document): number => context.counter.next;
 
-/** Carries out a plan that has just been made, and records that. */
+/**
+ * Carries out a plan that has just been made, and records that. `reconcileGuests` makes the ballots and requests of a
+ * poll or a sheet follow its guests' answers.
+ */
 export function applyUndo(
   { replica, platform }: SpaceRuntime,
   session: NoteSession<NoteText & Pick<TextSession, 'transact'>>,
   { request, logEnds, steps }: UndoPlan,
   revertText: RevertText,
+  reconcileGuests: (documentId: DocumentId) => void,
 ): void {
   const nextTextCounter = (): number => replica.nextTextCounter;
   const wallMs = platform.clock.wallMs();
@@ -53,6 +57,8 @@ export function applyUndo(
   // After the record, these are the admin's own edits, so no later undo judges them by the rule and removes them.
   for (const { documentId, text, putBack } of steps) if (text && putBack) writeText(documentId, text);
   for (const followUp of followUps) followUp();
+  for (const id of new Set(edits.flatMap(({ guest, documentId }) => (guest === undefined ? [] : documentId))))
+    reconcileGuests(id);
   if (request.type === 'take-back') return;
 
   // Notices about the undone edits, such as "Kim deleted Monday, which you booked", no longer hold.

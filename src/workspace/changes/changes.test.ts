@@ -1,11 +1,19 @@
 import { expect, test } from 'vitest';
-import { guestIdPrefix, type DeviceId } from '../../base/ids.ts';
+import { guestIdPrefix, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import { knownKinds } from '../../base/document-kinds.ts';
-import { addSlotNode, addRequest, readShownSlots } from '../../services/bookings/booking-sheet.ts';
+import { noReply } from '../../base/sheet-reply.ts';
+import type { Answerable } from '../../guests/members/intake.ts';
+import { itemOf } from '../../guests/members/items.ts';
+import {
+  addSlotNode,
+  addRequest,
+  readShownSlots,
+  readRequests,
+} from '../../services/bookings/booking-sheet.ts';
 import { closingKey, sharedQuestionKey } from '../../services/bookings/sign-up.ts';
 import { opKey } from '../../crdt/context.ts';
-import { cancelFor } from '../../guests/members/on-behalf.ts';
-import { joinWaitingList } from '../../services/bookings/waiting-list.ts';
+import { cancelFor, answerFor, bookFor, type Entry } from '../../guests/members/on-behalf.ts';
+import { joinWaitingList, readWaiters } from '../../services/bookings/waiting-list.ts';
 import { trashNode } from '../model/edits.ts';
 import { markRemoved, readGuest, storeAnswer } from '../../services/guest-links/records.ts';
 import { writeDeleted, writeFile } from '../../space/files/file-list.ts';
@@ -15,7 +23,7 @@ import { LogReader } from '../../space/reading/log-reader.ts';
 import { addCard, addColumn, boardTree, readBoard } from '../model/board.ts';
 import { addDocument, placeDocument, removeDocument, renameDocument } from '../model/catalogue.ts';
 import { Note } from '../model/notes.ts';
-import { addAnswer, ballotOf } from '../model/poll.ts';
+import { addAnswer, ballotOf, readPoll } from '../model/poll.ts';
 import { idOf, inClass, sessionOf, type Class } from './class.testing.ts';
 import { listChanges } from './list-changes.ts';
 import { applyUndo } from './apply-undo.ts';
@@ -382,6 +390,7 @@ story('[WHO17] a wiped page can be put back beside what was written on it', ['re
     session,
     { ...plan, steps },
     (id, edit) => void session.pageOf(id).revertEdit(edit, false),
+    () => undefined,
   );
   expect(await undoKim(sinceMs)).toEqual([]);
   expect(sessionOf(bo).pageOf(page).text()).toBe(`who deleted this?\n${text}`);
@@ -430,5 +439,87 @@ story(
       ['guest-answer', undefined],
       ['guest-answer', undefined],
     ]);
+  },
+);
+
+story(
+  '[WHO18] what a person entered for others is undone, and comes back if the undo is reverted',
+  [],
+  async members => {
+    const { teacher, kim, pause, undoKim } = members;
+    const decisions = { decisionOf: () => undefined, owners: () => new Map<number, string>() };
+    let serial = 0;
+    const enter = (
+      by: Class['kim'],
+      name: string,
+      documentId: DocumentId,
+      act: (target: Answerable, entry: Entry) => unknown,
+    ) => {
+      const values = sessionOf(by).valuesOf(documentId);
+      const kind = documentId === poll ? 'poll' : 'bookings';
+      const target = {
+        kind,
+        documentId,
+        document: values.document,
+        transact: (edit: () => unknown) => void edit(),
+        decisions,
+        nowMs: 1,
+      } as const;
+      values.transact(() =>
+        act(target, { name, by: by.runtime.replica.deviceId, random: new Uint8Array(20).fill(++serial) }),
+      );
+    };
+    const answer = (by: Class['kim'], name: string, at: number) =>
+      enter(by, name, poll, (target, entry) =>
+        answerFor(target, entry, { [itemOf(readPoll(target.document).answers[at]!).id]: 'y' }),
+      );
+    const book = (name: string, place: 0 | 'waiting-list') =>
+      enter(kim, name, sheet, (target, entry) =>
+        bookFor(target, entry, readShownSlots(target.document, sheet)[0]!, place, noReply),
+      );
+    const shown = () => {
+      const { document } = sessionOf(teacher).valuesOf(sheet);
+      return [
+        ...readPoll(sessionOf(teacher).valuesOf(poll).document).answers.map(({ voters }) =>
+          voters.map(({ name }) => name).sort(),
+        ),
+        readRequests(document, sheet).flatMap(({ who, isWithdrawn }) => (isWithdrawn ? [] : who)),
+        readWaiters(document, sheet).flatMap(({ who, hasLeft }) => (hasLeft ? [] : who)),
+      ].map(names => names.join().replaceAll(' (guest)', ''));
+    };
+    sessionOf(teacher)
+      .valuesOf(poll)
+      .transact(document => ['Zoo', 'Lake'].forEach(title => void addAnswer(document, title)));
+    sessionOf(teacher)
+      .valuesOf(sheet)
+      .transact(document => addSlotNode(document, { title: 'Bar', kind: 'tickets', places: 1 }));
+    answer(teacher, 'Gran', 0);
+    const sinceMs = await pause();
+    for (const name of ['Gran', 'Ghost', 'Uncle']) answer(kim, name, 1);
+    sessionOf(kim)
+      .valuesOf(poll)
+      .transact(document => void addAnswer(document, 'Moon'));
+    answer(kim, 'Alien', 2);
+    book('Fake', 0);
+    book('Phantom', 'waiting-list');
+    await pause();
+    // Somebody else has acted on it since.
+    answer(teacher, 'Uncle', 0);
+    await pause();
+    expect(shown()).toEqual(['Uncle', 'Ghost,Gran', 'Alien', 'Fake', 'Phantom']);
+    expect(await kimsChanges(members)).toEqual(expect.arrayContaining([['changed', sheet]]));
+    const steps = await undoKim(sinceMs);
+    expect(steps.map(({ effect, title }) => `${effect} ${String(title)}`).sort()).toEqual([
+      ...['Alien', 'Fake', 'Ghost', 'Phantom'].map(name => `entry-removed ${name}`),
+      'entry-restored Gran',
+      'item-deleted Moon',
+    ]);
+    expect(shown()).toEqual(['Gran,Uncle', '', '', '']);
+    await revertLatest(teacher);
+    await pause();
+    expect(shown()).toEqual(['Uncle', 'Ghost,Gran', 'Alien', 'Fake', 'Phantom']);
+    await undoKim(sinceMs);
+    expect(shown()).toEqual(['Gran,Uncle', '', '', '']);
+    expect(await undoKim(sinceMs)).toEqual([]);
   },
 );

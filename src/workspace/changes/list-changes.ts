@@ -96,7 +96,7 @@ function changesIn(
       return (read?.ok === true ? read.value.entries : []).flatMap((entry): SingleChange[] => {
         const path = pathOf(entry.container);
         const subject = layout.subjectOf(documentId, path);
-        const meaning = meaningOf(path, devices);
+        const meaning = meaningOf(path, devices, entry.type === 'edit' ? entry.ops : []);
         // A device also ends guest links by itself, after a key rotation.
         if (subject === undefined || meaning === undefined || meaning === 'guest-link') return [];
         if (entry.type !== 'edit' || entry.container.kind === mapCode) return [];

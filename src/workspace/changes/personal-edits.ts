@@ -1,6 +1,9 @@
 /** Which edits in the log are a person's own doing (WHO3). docs/protocols/app-documents.md has the paths. */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
+import type { EditEntry } from '../../crdt/document/messages.ts';
+import type { MVSetOp } from '../../crdt/registers/messages.ts';
+import type { Value } from '../../crdt/value.ts';
 import { sheetTree } from '../../services/bookings/booking-sheet.ts';
 import {
   closingKey,
@@ -10,6 +13,7 @@ import {
 } from '../../services/bookings/sign-up.ts';
 import { isAutomatic } from '../../replica/documents/automatic-edits.ts';
 import type { Replica } from '../../replica/replica.ts';
+import { guestIn, type Guest } from '../../services/guest-links/records.ts';
 import type { Batch, Section } from '../../sync/batch.ts';
 import { carriedSection } from '../../sync/access/carried.ts';
 import { boardTree } from '../model/board.ts';
@@ -85,15 +89,26 @@ const contentKeys = new Set([
 ]);
 const entryFields = new Set(['kind', 'title', 'folder', 'removed', 'purged']);
 
+/** The answer that a member has entered for a guest with these operations at this path under `guests`. */
+export function enteredIn(
+  [, id = '', revision]: readonly string[],
+  ops: EditEntry['ops'],
+): Guest | undefined {
+  const stamped = revision === undefined ? undefined : (ops.at(-1) as MVSetOp | undefined)?.value;
+  const guest = Array.isArray(stamped) ? guestIn(id as DeviceId, stamped[2] as Value) : undefined;
+  return guest?.enteredBy === undefined ? undefined : guest;
+}
+
 /**
- * Classifies a write at this path by one of a person's `devices`: `content` can be undone, and an
+ * Classifies a write at this path by one of a person's `devices`: `content` and what they `entered` for a guest can be undone, and an
  * `Irreversible` cannot. Undefined for all that devices write by themselves, such as guests' answers and the
  * Raft group's decisions. So those need not be marked as automatic, in any version.
  */
 export function meaningOf(
   path: readonly string[],
   devices: readonly DeviceId[],
-): 'content' | Irreversible | undefined {
+  ops: EditEntry['ops'] = [],
+): 'content' | 'entered' | Irreversible | undefined {
   const [top = '', key = '', field = ''] = path;
   switch (top) {
     case 'documents':
@@ -105,11 +120,11 @@ export function meaningOf(
       if (field === 'link') return 'new-guest-link';
       return field === 'ended' ? 'guest-link' : undefined;
     case 'guests':
-      return field.endsWith('removed') ? 'guest-answer' : undefined;
+      if (field.endsWith('removed')) return 'guest-answer';
+      return enteredIn(path, ops) && 'entered';
     case 'counts':
       return 'tally';
     case 'wishes':
-      if (field === 'bookedFor') return 'booking';
       if (field === 'cancelledFor') return 'cancelled-booking';
       if (!devices.some(device => key.startsWith(device)))
         return field === 'release' && !isGuestId(key.slice(0, 32)) ? 'cancelled-booking' : undefined;

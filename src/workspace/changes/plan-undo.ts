@@ -22,6 +22,7 @@ import { removeDocument, restoreDocument } from '../model/catalogue.ts';
 import { nodeOf } from '../model/edits.ts';
 import { noteIdOf } from '../model/notes.ts';
 import type { PersonRef } from '../model/people.ts';
+import type { EnteredStep } from './entered-answers.ts';
 import { MovedCards } from './moved-cards.ts';
 import { Origins } from './origins.ts';
 import { isChoiceTree, type Irreversible } from './personal-edits.ts';
@@ -36,6 +37,7 @@ import { ListReplay, RegisterReplay, type SetReplay, type Write } from './value-
 
 export type Effect =
   | NodeStep['effect']
+  | EnteredStep['effect']
   | Irreversible
   | ('restored' | 'deleted' | 'kept' | 'renamed' | 'moved' | 'reordered')
   | ('text' | 'votes' | 'comments' | 'versions' | 'settings')
@@ -150,7 +152,7 @@ class Planner {
   }
 
   steps(): UndoStep[] {
-    const { values, texts, irreversible } = this.#replay;
+    const { values, texts, entered, irreversible } = this.#replay;
     const { catalogueId } = this.#layout;
     const isPlanned = (subject: Subject | undefined): boolean =>
       subject !== undefined && this.#scope.has(subject) && !this.#isDiscarded(subject);
@@ -177,6 +179,15 @@ class Planner {
       ...[...texts].flatMap(([id, text]) =>
         isPlanned(this.#layout.subjectOf(id)) ? this.#ofText(id, text) : [],
       ),
+      ...[...entered]
+        .filter(([documentId]) => isPlanned(documentId))
+        .flatMap(([documentId, guests]) =>
+          [...guests].flatMap(([guest, replay]) =>
+            replay
+              .steps(this.#replica.document(documentId), guest)
+              .map(step => ({ ...step, guest, subject: documentId, documentId })),
+          ),
+        ),
       ...irreversible.flatMap(({ type, subject, documentId, path }) =>
         path[0] === 'guestLinks' || !isPlanned(subject)
           ? []

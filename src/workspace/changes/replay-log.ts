@@ -21,9 +21,10 @@ import { UnreadableLog, type LogReader } from '../../space/reading/log-reader.ts
 import { textSection, type Batch } from '../../sync/batch.ts';
 import { carriedSection } from '../../sync/access/carried.ts';
 import { copyStarts } from '../model/notes.ts';
+import { EnteredReplay } from './entered-answers.ts';
 import { readBackwards } from './list-changes.ts';
 import { isUndone, type Origin, type Origins } from './origins.ts';
-import { meaningOf, sectionsOf, type Irreversible, type LoggedSection } from './personal-edits.ts';
+import { enteredIn, meaningOf, sectionsOf, type Irreversible, type LoggedSection } from './personal-edits.ts';
 import type { SpaceLayout, Subject } from './space-layout.ts';
 import { TextReplay } from './text-replay.ts';
 import { TreeReplay } from './tree-replay.ts';
@@ -52,6 +53,8 @@ export class LogReplay {
   readonly texts = new Map<DocumentId, TextReplay>();
   /** The values that have undone edits. */
   readonly values = new Set<ReplayedValue>();
+  /** By poll or sheet, then by guest: those whom members have entered. */
+  readonly entered = new Map<DocumentId, Map<DeviceId, EnteredReplay>>();
   /** The requested edits that no edit can undo. */
   readonly irreversible: (Located & { readonly type: Irreversible })[] = [];
   /** The subjects that have requested edits. */
@@ -167,14 +170,17 @@ export class LogReplay {
     const subject = this.#layout.subjectOf(documentId, path);
     if (subject === undefined) return;
     const located = { documentId, path, subject };
-    const meaning = meaningOf(path, [signed.author as DeviceId]);
+    const meaning = meaningOf(path, [signed.author as DeviceId], ops);
     const origin: Origin = meaning === undefined ? { ...signed, role: 'automatic' } : signed;
+    const isEntry = this.#replayEntered(located, ops, meaning, origin);
     if (origin.role === 'requested') {
       this.requested.add(subject);
       if (documentId === this.#layout.catalogueId) this.requested.add('catalogue');
-      if (meaning !== 'content' && meaning !== undefined)
+      if (meaning !== 'content' && meaning !== 'entered' && meaning !== undefined && !isEntry)
         this.irreversible.push({ ...located, type: meaning });
     }
+    // The ballots and requests of an entry that is undone go with it.
+    if (this.entered.get(documentId)?.get(path[1]?.slice(0, 32) as DeviceId)?.isUndone === true) return;
     if (!isUndone(origin) && isUse(path, ops, meaning, isUndone(signed)))
       this.#markUsed(located, ops, origin.time);
     for (const node of this.#agreedBy(located, ops, origin, signed)) {
@@ -197,6 +203,30 @@ export class LogReplay {
       else if (replay instanceof SetReplay) replay.replay(op as ORSetOp, origin);
       else if (replay instanceof ListReplay) replay.replay(op as ListOp, origin);
       else replay.replay(op as TreeOp, origin);
+  }
+
+  /** Returns whether an undo can revert this edit as that of an entered guest. */
+  #replayEntered(
+    { documentId, path }: Located,
+    ops: EditEntry['ops'],
+    meaning: ReturnType<typeof meaningOf>,
+    origin: Origin,
+  ): boolean {
+    const id = path[1] as DeviceId;
+    if (meaning === 'entered') {
+      const guests = this.entered.get(documentId) ?? new Map<DeviceId, EnteredReplay>();
+      const replay = guests.get(id) ?? new EnteredReplay();
+      this.entered.set(documentId, guests.set(id, replay));
+      replay.replay(enteredIn(path, ops), origin);
+      return true;
+    }
+    const replay = meaning === 'guest-answer' ? this.entered.get(documentId)?.get(id) : undefined;
+    // Deleting a superseded removal is no removal.
+    if (replay === undefined || (ops.at(-1) as MVSetOp).value === null) return replay !== undefined;
+    // A name that a person has removed stays removed, as any guest's does.
+    const isOfUndo = origin.isTakeBack !== undefined;
+    replay.replay(undefined, isOfUndo ? origin : { ...origin, role: 'kept' });
+    return isOfUndo;
   }
 
   /** Tags and comments name their node in the path, and votes and folders in the value. */

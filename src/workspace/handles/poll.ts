@@ -15,6 +15,7 @@ import {
 import { csvOf } from '../export/csv.ts';
 import { pollAsMarkdown, pollTables } from '../export/poll-export.ts';
 import {
+  hasInbox,
   readClosing,
   readRespondents,
   replies,
@@ -91,7 +92,8 @@ export class PollHandle extends DocumentHandle<PollSnapshot> {
     this.transact(document => {
       if (by !== undefined) changeRules(document, by, self);
       if (several !== undefined) changeRules(document, several ? 'several' : 'single', self);
-      if (closed !== undefined) setClosed(self, closed, this.context.directory())(document);
+      const awaitsGuests = hasInbox(this.context.catalogue.document, this.documentId);
+      if (closed !== undefined) setClosed(self, closed, this.context.directory(), { awaitsGuests })(document);
     });
   }
 

@@ -15,6 +15,7 @@ import {
   type SheetSlot,
   type BookingSheet,
 } from '../../services/bookings/booking-sheet.ts';
+import { limitOf } from '../../services/bookings/sheet-rules.ts';
 import { closingOf } from '../../services/bookings/sign-up.ts';
 import { RequestIndex } from '../../services/bookings/request-index.ts';
 import { datedTitle, groupDuplicates } from '../../base/time-span.ts';
@@ -32,7 +33,7 @@ import {
 } from '../arguments.ts';
 import { csvOf } from '../export/csv.ts';
 import { bookingsAsMarkdown, sheetTables } from '../export/sheet-export.ts';
-import { allowanceOf, limitOf, setLimit } from '../model/allowance.ts';
+import { allowanceOf, setLimit } from '../model/allowance.ts';
 import { isLive } from '../model/edits.ts';
 import { isPast, partiesOf, readSheet, resourcesUsed } from '../model/sheet.ts';
 import { DocumentHandle, type Commitments } from './document.ts';
@@ -59,8 +60,18 @@ export interface BookingSnapshot {
   readonly name: string;
   /** It belongs to the owner of this device. */
   readonly mine: boolean;
-  /** `taken`: somebody else got the place. `cancelling`: the Raft group has yet to free it. */
-  readonly status: 'requested' | 'held' | 'confirmed' | 'cancelling' | 'taken' | 'cancelled' | 'expired';
+  /** `taken`: somebody else got the place. `refused`: see `reason`. `cancelling`: the Raft group has yet to free it. */
+  readonly status:
+    | 'requested'
+    | 'held'
+    | 'confirmed'
+    | 'cancelling'
+    | 'taken'
+    | 'refused'
+    | 'cancelled'
+    | 'expired';
+  /** Set if it is refused. `limit`: the limit per person. `places`: the slot no longer has that seat. */
+  readonly reason?: 'limit' | 'places';
   /** From 1. Set while it has a place. */
   readonly place?: number;
 }
@@ -93,6 +104,8 @@ export interface BookOptions {
 /** The Raft group's decision on a booking request. */
 export type BookingOutcome =
   | { readonly status: 'confirmed'; readonly id: string; readonly place: number }
+  /** By a rule of the sheet that this device did not know yet: the limit per person, or fewer places. */
+  | { readonly status: 'refused'; readonly id: string; readonly reason: 'limit' | 'places' }
   /** `cancelled`: the request was withdrawn, or the slot deleted, before a decision. */
   | { readonly status: 'taken' | 'cancelled'; readonly id: string };
 
@@ -159,6 +172,7 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     const state = this.context.decisions.decisionOf(id);
     if (state?.type === 'confirmed') return { status: 'confirmed', id, place: slot.pool ? 1 : state.place };
     if (state?.type === 'taken') return { status: 'taken', id };
+    if (state?.type === 'refused') return { status: 'refused', id, reason: state.reason };
     const isPending =
       (state?.type ?? 'reserved') === 'reserved' && isLive(this.document.tree(sheetTree), slot.id);
     return isPending ? undefined : { status: 'cancelled', id };
@@ -193,6 +207,7 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
         wallMs,
         turn,
         random,
+        waitsForTickets: true,
       });
       this.recordTitles(sheetSlot, id);
       return id;
@@ -210,11 +225,11 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
       throw new WorkspaceError('limit', `the limit of "${this.title}" is ${String(limit)} for each person`);
   }
 
-  /** Withdraws a request or booking that this device made, and all that was booked together with it. */
+  /** Withdraws a request or booking that this device's owner made, and all that was booked together with it. */
   cancel(id: string): void {
     const { replica, space } = this.context;
     const request = this.#updateIndex().requests.get(id);
-    if (request?.deviceId !== replica.deviceId)
+    if (request === undefined || !this.context.directory().isSame(request.deviceId, replica.deviceId))
       throw new WorkspaceError('not-found', `this device has no booking with the id "${id}"`);
     // Also on a deleted sheet, whose places stay booked.
     space.edits.run(() =>
@@ -253,6 +268,7 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
         mine: directory.isSame(request.deviceId, self.deviceId),
         status: statusOf(state, request.isWithdrawn),
         ...(state && 'place' in state && { place: entry.slot.pool ? 1 : state.place }),
+        ...(state?.type === 'refused' && { reason: state.reason }),
       });
     }
     return {

@@ -1,22 +1,16 @@
 /**
- * Who has booked and who waits for which slot of a booking sheet, and the limit per person. The Raft group
- * enforces only that a place has one owner. The limit and the order of a waiting list are enforced by the
- * app, so an older version, or two devices that book concurrently, can get past them. The sheet then names
- * who is over the limit.
+ * Who has booked and who waits for which slot of a booking sheet, and the limit per person as a device shows it. The
+ * decider enforces it (sheet-rules.ts). If it was lowered later, the sheet names who is over it.
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { BookingSheet, Decisions } from '../../services/bookings/booking-sheet.ts';
+import { limitOf } from '../../services/bookings/sheet-rules.ts';
 import type { Waiter } from '../../services/bookings/waiting-list.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Directory } from './people.ts';
 import type { Edit } from './edits.ts';
 import { isPast, isOpen, waitersIn } from './sheet.ts';
 
-/** Bookings per person on this sheet; 0: no limit. */
-export function limitOf(document: Document): number {
-  const limit = document.root.get('limit');
-  return typeof limit === 'number' && Number.isInteger(limit) && limit > 0 ? limit : 0;
-}
 export const setLimit =
   (limit: number): Edit =>
   document => {

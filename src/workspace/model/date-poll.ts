@@ -6,9 +6,10 @@
  * a vote outranks them.
  */
 import { utf8 } from '../../base/bytes.ts';
-import { isId, type DeviceId } from '../../base/ids.ts';
+import { isGuestId, isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
+import { readGuestLinks } from '../../services/guest-links/links.ts';
 import { descriptionOf } from './description.ts';
 import { decodePerson, encodePerson, type Directory, type PersonRef } from './people.ts';
 import { setMember, together, type Edit, setValue } from './edits.ts';
@@ -111,34 +112,86 @@ export function bestOf(
 const signatureOf = ({ replies: given }: Respondent): string =>
   String(utf8([...given].sort().join()).reduce((hash, byte) => (Math.imul(hash, 31) + byte) | 0, 0));
 
+/** Whether guests' answers to this poll may wait on the server. */
+export const hasInbox = (catalogue: Document, documentId: DocumentId): boolean =>
+  readGuestLinks(catalogue).some(link => link.documentId === documentId && link.secret !== undefined);
+
+/** In a closing: the winner is chosen once the guests' last answers are in. */
+const awaitsGuestsMark = 'guests';
+
+export interface ClosingOptions {
+  /** `hasInbox` of the poll. */
+  readonly awaitsGuests: boolean;
+  readonly atMs?: number;
+}
+
 /**
- * Closing is a note in the document, not a lock: a device that is offline, or an older version, can still
- * vote. Such a vote counts, and the poll says that it came late. The winner is stored, so it stays when its day
- * passes; a tie has none.
+ * Closing is a note in the document, not a lock: a device that is offline can still vote. Such a vote counts, and the
+ * poll says that it came late. The winner is stored, so it stays when its day passes; a tie has none.
  */
 export const setClosed =
-  (by: PersonRef, isClosed: boolean, directory: Directory, atMs = Date.now()): Edit =>
+  (
+    by: PersonRef,
+    isClosed: boolean,
+    directory: Directory,
+    { awaitsGuests, atMs = Date.now() }: ClosingOptions,
+  ): Edit =>
   document => {
     if (Array.isArray(document.root.get('closed')) === isClosed) return undefined;
     if (!isClosed) {
-      const close = setClosed(by, true, directory, closedAtMsOf(document));
+      const close = setClosed(by, true, directory, {
+        awaitsGuests: awaitedGuests(document),
+        atMs: closedAtMsOf(document),
+      });
       const winner = document.root.get('winner') ?? null;
       document.root.set('closed', null);
       setValue(undefined, 'winner', null)(document);
       return together([close, setValue(undefined, 'winner', winner)]);
     }
-    const people = readRespondents(document, directory);
-    const seen = people.map(one => `${one.deviceId} ${signatureOf(one)}`);
-    const [best, ...tied] = leadersOf({ ...readPoll(document, directory), people }, atMs);
-    document.root.set('closed', [encodePerson(by), ...seen, atMs]);
-    setValue(undefined, 'winner', best !== undefined && tied.length === 0 ? best.key : null)(document);
-    return setClosed(by, false, directory);
+    const seen = readRespondents(document, directory).map(one => `${one.deviceId} ${signatureOf(one)}`);
+    document.root.set('closed', [
+      encodePerson(by),
+      ...seen,
+      ...(awaitsGuests ? [awaitsGuestsMark] : []),
+      atMs,
+    ]);
+    setValue(undefined, 'winner', awaitsGuests ? null : onlyLeaderOf(document, directory, atMs))(document);
+    return setClosed(by, false, directory, { awaitsGuests });
   };
+
+function onlyLeaderOf(document: Document, directory: Directory, atMs: number): string | null {
+  const [best, ...tied] = leadersOf(
+    { ...readPoll(document, directory), people: readRespondents(document, directory) },
+    atMs,
+  );
+  return best !== undefined && tied.length === 0 ? best.key : null;
+}
+
+const itemsAt = ({ root }: Document, key: string): readonly Value[] => {
+  const value = root.get(key);
+  return Array.isArray(value) ? (value as readonly Value[]) : [];
+};
+const awaitedGuests = (document: Document): boolean => itemsAt(document, 'closed').includes(awaitsGuestsMark);
+
+/** The winner's key, or null for a tie. Undefined until the guests' answers to this closing are in. */
+function countedOf(document: Document): Value | undefined {
+  const [closedAtMs, winner] = itemsAt(document, 'counted');
+  return closedAtMs === closedAtMsOf(document) ? winner : undefined;
+}
+
+/** The poll is closed, and the server may have guests' answers that it lacks (GUEST6). */
+export const isCounting = (document: Document): boolean =>
+  awaitedGuests(document) && document.root.get('by') !== 'tally' && countedOf(document) === undefined;
+
+/** Call it once those answers are in. It has a key of its own, so it never overwrites a person's choice. */
+export function finishCounting(document: Document, directory: Directory): void {
+  const atMs = closedAtMsOf(document);
+  document.root.set('counted', [atMs, onlyLeaderOf(document, directory, atMs)]);
+}
 
 /** Versions up to 1.4 store no time, and in the polls that they closed every date counts. */
 function closedAtMsOf(document: Document): number {
-  const closed = document.root.get('closed');
-  const last = Array.isArray(closed) ? (closed as readonly Value[]).at(-1) : undefined;
+  const last = itemsAt(document, 'closed').at(-1);
   return typeof last === 'number' ? last : 0;
 }
 
@@ -148,6 +201,7 @@ export interface Closing {
   readonly by: string;
   /** The names of those whose replies the person who closed it had not seen. */
   readonly late: readonly string[];
+  readonly isCounting: boolean;
 }
 
 export function readClosing(
@@ -159,18 +213,25 @@ export function readClosing(
   if (!Array.isArray(closed)) return undefined;
   const [by, ...seen] = closed as readonly Value[];
   const late = people.filter(
-    one => !directory.devicesOf(one.deviceId).some(device => seen.includes(`${device} ${signatureOf(one)}`)),
+    one =>
+      !(isGuestId(one.deviceId) && seen.includes(awaitsGuestsMark)) &&
+      !directory.devicesOf(one.deviceId).some(device => seen.includes(`${device} ${signatureOf(one)}`)),
   );
   return {
     atMs: closedAtMsOf(document),
     by: directory.authorOf(document.register('closed').write, by),
     late: late.map(({ name }) => name),
+    isCounting: isCounting(document),
   };
 }
 
 /** Also closes the poll. */
-export const chooseWinner = (by: PersonRef, answer: string, directory: Directory): Edit =>
-  together([setClosed(by, true, directory), setValue(undefined, 'winner', answer)]);
+export const chooseWinner = (
+  by: PersonRef,
+  answer: string,
+  directory: Directory,
+  options: ClosingOptions,
+): Edit => together([setClosed(by, true, directory, options), setValue(undefined, 'winner', answer)]);
 
 /** A poll with all its replies and its outcome. */
 export interface PollResult extends Poll {
@@ -186,9 +247,9 @@ export function readResult(document: Document, directory: Directory): Required<P
   const closedBy = readClosing(document, [], directory)?.by;
   const description = descriptionOf(document);
   if (closedBy === undefined) return { ...poll, description, people, closedBy, winner: undefined };
-  const stored = textValue(document.root.get('winner'), 100);
+  const stored = textValue(document.root.get('winner') ?? countedOf(document), 100);
   const chosen = duplicateKeys(document).get(stored) ?? stored;
-  const best = leadersOf({ ...poll, people }, closedAtMsOf(document));
+  const best = isCounting(document) ? [] : leadersOf({ ...poll, people }, closedAtMsOf(document));
   return {
     ...poll,
     description,

@@ -57,6 +57,10 @@ export const partiesOf = (requests: readonly BookingRequest[], group: Decisions)
 export const isPast = ({ when }: SheetSlot, nowMs = Date.now()): boolean =>
   when !== undefined && when.endMs <= nowMs;
 
+/** It never had a place, and gets none. */
+export const isDenied = (state: ReturnType<Decisions['decisionOf']>): boolean =>
+  state?.type === 'taken' || state?.type === 'refused';
+
 /** Whether it has its place, or may yet get it. */
 export function isOpen(
   { name, isWithdrawn, isPutAway }: BookingRequest,

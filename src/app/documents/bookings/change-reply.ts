@@ -48,13 +48,15 @@ export function changeReplyItems(
 ): MenuItem[] {
   const { document } = editing.values;
   if (questionOf(document) === '') return [];
+  const { ours } = editing.session.group;
   const open = requests
     .for(slot)
     .filter(request => isOpen(request, editing.session.group))
     .map(({ name, who }) => ({ name, who, isMine: requests.isMine(name) }));
   return [...open, ...waiters].flatMap(({ name, who, isMine }): MenuItem[] => {
     const requestId = singleAttemptOf(name) ?? name;
-    if (!isMine && guestOf(document, requestId)?.enteredBy !== editing.session.deviceId) return [];
+    const enteredBy = guestOf(document, requestId)?.enteredBy;
+    if (!isMine && !ours.some(device => device === enteredBy)) return [];
     const label = isMine ? strings.question.change : strings.question.changeFor(who);
     return [{ label, run: () => void changeReply(editing, requestId) }];
   });

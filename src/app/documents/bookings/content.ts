@@ -1,6 +1,7 @@
 /** The content operations of a booking sheet (../kind.ts): creating, copying, exporting and searching it. */
 import type { DocumentId } from '../../../base/ids.ts';
 import { setOfflineSignUp } from '../../../services/bookings/held-tickets.ts';
+import { limitOf } from '../../../services/bookings/sheet-rules.ts';
 import { questionOf, sharedLaterQuestionKey, sharedQuestionKey } from '../../../services/bookings/sign-up.ts';
 import { replyReader } from '../../../guests/members/guest-requests.ts';
 import { viewerZone } from '../../../base/time-span.ts';
@@ -39,7 +40,7 @@ import { showSpan, shownTitle, fullTitle } from '../dates/local-dates.ts';
 import type { DayShift, PagesBy, Upcoming } from '../kind.ts';
 import { daysAmong, shifted } from '../shifted.ts';
 import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
-import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
+import { setLimit } from '../../../workspace/model/allowance.ts';
 import { fieldStrings } from '../field-strings.ts';
 import { shownFields } from '../shown-fields.ts';
 import { pickSlotValues } from '../../../services/bookings/slot-values.ts';

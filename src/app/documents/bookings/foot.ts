@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DeviceId } from '../../../base/ids.ts';
 import { placesMax, type BookingSheet } from '../../../services/bookings/booking-sheet.ts';
+import { limitOf } from '../../../services/bookings/sheet-rules.ts';
 import { decidingStrings, wouldCopyHelp, type DecidingStrings } from '../../../ui/booking-strings.ts';
 import { askFor } from '../../../ui/ask.ts';
 import { numberOf } from '../../../ui/format.ts';
@@ -9,10 +10,11 @@ import { menuStrings } from '../../../ui/menu-strings.ts';
 import { inGroup, type MenuItem } from '../../../ui/ws-menu.ts';
 import { strings as confirmerWords } from '../../people/confirmer-strings.ts';
 import { needsLink } from '../../session/devices.ts';
+import { wasRecovered } from '../../session/restored.ts';
 import { settingsHref } from '../../session/route.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type { Editing } from '../editing.ts';
-import { limitOf, setLimit } from '../../../workspace/model/allowance.ts';
+import { setLimit } from '../../../workspace/model/allowance.ts';
 import { calendarItems } from './calendar.ts';
 import { nameOfConfirmer, ownDeviceText } from './confirming-device.ts';
 import type { SheetRequests } from './slot-state.ts';
@@ -51,7 +53,12 @@ export function decidingOf(session: SpaceSession): DecidingStrings & { readonly 
   const { group } = session;
   const view = group.view();
   if (group.isRestored && view?.state === 'none')
-    return { tone: 'calm', ...takeOverWords.restored, isUrgent: true };
+    return {
+      tone: 'calm',
+      ...takeOverWords.restored,
+      ...(wasRecovered(session.spaceId) && { sentence: takeOverWords.recovered }),
+      isUrgent: true,
+    };
   if (group.confirmers?.isLeftBehind === true && view?.isPaused !== true)
     return { tone: 'waiting', ...strings.confirmers.leftBehind, isUrgent: true };
   const nameOf = (deviceId: DeviceId) => nameOfConfirmer(session, deviceId);

@@ -8,7 +8,7 @@ import { guestOf, isStored, requestIdOf } from '../../../guests/members/guest-re
 import { itemOf } from '../../../guests/members/items.ts';
 import { profileOf, readGuests } from '../../../services/guest-links/records.ts';
 import type { Directory } from '../../../workspace/model/people.ts';
-import { isOpen, isPast } from '../../../workspace/model/sheet.ts';
+import { isOpen, isPast, isDenied } from '../../../workspace/model/sheet.ts';
 import { shownTitle } from '../dates/local-dates.ts';
 import { strings } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';
@@ -41,7 +41,7 @@ export function noPlaceList(
   directory: Directory,
 ): TemplateResult | typeof nothing {
   const taken = requests.filter(
-    ({ name }) => group.decisionOf(name)?.type === 'taken' && guestOf(document, name)?.isRemoved !== true,
+    ({ name }) => isDenied(group.decisionOf(name)) && guestOf(document, name)?.isRemoved !== true,
   );
   if (taken.length + refused.length === 0) return nothing;
   const slots = new Map(sheetSlots.map(slot => [slot.resource, slot]));

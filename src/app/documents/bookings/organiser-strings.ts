@@ -28,6 +28,15 @@ export const strings = {
       yes: t('bookings.forSomeone.cancelQuestion.yes', 'Cancel booking'),
     }),
   },
+  takeOff: {
+    menu: t('bookings.takeOff.menu', 'Take off the waiting list…'),
+    person: t('bookings.takeOff.person', 'Person'),
+    question: {
+      title: t('bookings.takeOff.question.title', 'Take someone off the waiting list?'),
+      no: t('bookings.takeOff.question.no', 'Cancel'),
+      yes: t('bookings.takeOff.question.yes', 'Take off'),
+    },
+  },
   offlineSignUp: {
     menu: t('bookings.offlineSignUp.menu', 'Offline sign-up…'),
     field: t('bookings.offlineSignUp.field', 'Allow offline sign-up'),

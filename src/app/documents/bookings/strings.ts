@@ -82,14 +82,8 @@ export const strings = {
     join: t('bookings.waiting.join', 'Join waiting list'),
     leave: t('bookings.waiting.leave', 'Leave waiting list'),
     you: t('bookings.waiting.you', 'you'),
-    /** `people`: as they are shown. Each begins a line. */
-    list: (people: readonly string[]) =>
-      t('bookings.waiting.list', 'Waiting list: {names}', {
-        names: wholeListOf(
-          people.map((person, at) => `\n${String(at + 1)}. ${person}`),
-          'comma',
-        ),
-      }),
+    /** The people follow it, each on a line. */
+    list: t('bookings.waiting.list', 'Waiting list:'),
   },
   limit: {
     menu: t('bookings.limit.menu', 'Limit per person…'),

@@ -3,6 +3,10 @@ import { t } from '../../../ui/messages.ts';
 import { nameOf } from '../../../ui/names.ts';
 
 export const strings = {
+  recovered: t(
+    'bookings.recovered',
+    'Recovered with your code, with the bookings that were confirmed by then.',
+  ),
   restored: {
     sentence: t(
       'bookings.restored.sentence',

@@ -126,6 +126,14 @@ export const tileStyles = css`
     --avatar: 20px;
     flex: none;
   }
+  .bookable > .details {
+    display: flex;
+    flex-direction: column;
+  }
+  /* Below the names, it would read as the last person's. */
+  .details > .own {
+    order: -1;
+  }
   .bookable > .details:has(p, li, button) {
     padding: 0 8px 8px 11px;
   }
@@ -211,6 +219,10 @@ export const tileStyles = css`
   .waiters .words {
     font-weight: 400;
     white-space: pre-line;
+  }
+  /* Each entry has a line. The comma is for text that is read aloud or copied. */
+  .waiters .comma {
+    font-size: 0;
   }
   .with,
   .wish:has(.primary) .words {

@@ -1,5 +1,6 @@
 /** A slot's waiting list on the members' screen: joining it, who is on it, and leaving it. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { join } from 'lit/directives/join.js';
 import type { SheetSlot } from '../../../services/bookings/booking-sheet.ts';
 import type { SheetReply } from '../../../base/sheet-reply.ts';
 import { memberReplyOf, setMemberReply } from '../../../services/bookings/sign-up.ts';
@@ -30,7 +31,13 @@ const joining =
   document => {
     const { deviceId, name: who, colour } = selfOf(editing.session);
     const random = crypto.getRandomValues(new Uint8Array(7));
-    const name = joinWaitingList(document, slot, { deviceId, who, colour, wallMs: Date.now() }, random);
+    const name = joinWaitingList(
+      document,
+      slot,
+      { deviceId, who, colour, wallMs: Date.now() },
+      random,
+      editing.session.group,
+    );
     setMemberReply(document, name, reply);
     return leaving(editing, slot, [name]);
   };
@@ -41,7 +48,7 @@ const leaving =
     return joining(editing, slot, memberReplyOf(document, names[0] ?? ''));
   };
 
-function join(editing: Editing, slot: SheetSlot, warnings: readonly string[]): void {
+function askAndJoin(editing: Editing, slot: SheetSlot, warnings: readonly string[]): void {
   askBeforeBooking(
     editing,
     warnings,
@@ -74,7 +81,7 @@ export function joinAction(
     verb: strings.waiting.join,
     label: `${strings.waiting.join}: ${fullTitle(slot)}`,
     isEnabled: true,
-    run: () => join(editing, slot, warnings()),
+    run: () => askAndJoin(editing, slot, warnings()),
   };
 }
 
@@ -89,8 +96,10 @@ export function waitersOf(
   const people = waiters.map(({ name, who, isMine }) =>
     withReply(isMine ? strings.waiting.you : nameOf(who), replyOf(replies, name)),
   );
+  const lines = people.map((person, at) => `\n${String(at + 1)}. ${person}`);
+  const comma = html`<span class="comma">,</span>`;
   return html`<p class="wish waiters">
-    <span class="words">${strings.waiting.list(people)}</span>
+    <span class="words">${strings.waiting.list}${join(lines, comma)}</span>
     ${
       own.length === 0
         ? nothing

@@ -11,6 +11,7 @@ import { noReply, type SheetReply } from '../../../base/sheet-reply.ts';
 import { closingOf, memberReplyOf, setMemberReply } from '../../../services/bookings/sign-up.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { descriptionField } from '../description.ts';
+import { enteredLines } from '../for-someone.ts';
 import { addForm } from './add-form.ts';
 import { Agenda, titleOf } from './agenda.ts';
 import { isPast, partiesOf, isOpen } from '../../../workspace/model/sheet.ts';
@@ -29,6 +30,7 @@ import {
 import { noPlaceList, refusedGuests, type Miss } from './no-place.ts';
 import { changeReplyItems } from './change-reply.ts';
 import { ownerOf, peopleOf, type NamedReply } from './people-of-slot.ts';
+import { takeOffItems } from './take-off.ts';
 import { isFull, joinAction, waitersOf, type WaitingState } from './waiting.ts';
 import { askBeforeBooking, lateNoteOn, warningsFor } from './sign-up.ts';
 import { showReply } from './shown-replies.ts';
@@ -280,6 +282,7 @@ export class WsBookings extends DocumentScreen {
       ...changeReplyItems(this.editing, slotState, waiting, this.#requests),
       ...(this.isOrganising ? bookForItems(this, this.editing, slotState, waiting) : []),
       ...cancelForItems(this.editing, slotState, waiting, this.#requests, this.isOrganising),
+      ...takeOffItems(this.editing, slot, waiting),
       ...(kind === 'slot' || places >= placesMax || !this.isOrganising
         ? []
         : [
@@ -387,9 +390,8 @@ export class WsBookings extends DocumentScreen {
       details: html`${slotDetails(slot)}
         ${kind === 'seats' ? seatControls(offered, this.#selection, book) : nothing}
         ${peopleOf(slotState, replies)} ${traces.map(trace => html`<p class="trace">${trace}</p>`)}
-        <div aria-live="polite">
-          ${requests.map(request => this.#own(slot, request))}${waitersOf(editing, slot, waiting, waitingReplies)}
-        </div>`,
+        <div class="own" aria-live="polite">${requests.map(request => this.#own(slot, request))}</div>
+        <div aria-live="polite">${waitersOf(editing, slot, waiting, waitingReplies)}</div>`,
     });
   }
 
@@ -492,12 +494,21 @@ export class WsBookings extends DocumentScreen {
         ownersOf: slot => stateOf(slot).owners,
         tile: (slot, hasHeading) => {
           const waiters = waiting.get(slot.resource) ?? [];
+          const open = this.#requests.for(slot).filter(request => isOpen(request, group));
+          const people = [...open, ...waiters];
           const slotView: SlotView = {
             slotState: stateOf(slot),
             waiting: { waiters, mayAsk: !isClosed && left > 0 && !isPast(slot) },
-            replies: this.#repliesOf(this.#requests.for(slot).filter(request => isOpen(request, group))),
+            replies: this.#repliesOf(open),
             waitingReplies: this.#repliesOf(waiters),
-            traces: this.#traces(slot),
+            traces: [
+              ...this.#traces(slot),
+              ...enteredLines(
+                document,
+                people.map(({ deviceId }) => deviceId),
+                this.viewer.directory,
+              ),
+            ],
             isRenamed: this.isRenaming(slot.key),
             hasHeading,
           };

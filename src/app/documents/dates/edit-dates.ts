@@ -201,7 +201,9 @@ export async function editItem<Item extends Scheduled>({
     (before.when?.startMs !== after.when?.startMs || before.when?.endMs !== after.when?.endMs);
   const ids = retitled.map(({ before }) => before.id);
   if (overlap !== undefined && !(await ask({ ...strings.overlap, text: overlap }))) return;
-  if (!(await ask(editing.question(ids, retitled.some(isMove) ? strings.move : strings.sure)))) return;
+  const isClosed = Array.isArray(editing.values.document.root.get('closed'));
+  const moving = isClosed ? { ...strings.move, text: strings.moveInClosedPoll } : strings.move;
+  if (!(await ask(editing.question(ids, retitled.some(isMove) ? moving : strings.sure)))) return;
   editing.asOneStep(() => {
     for (const change of retitled) {
       const { id, duplicates = [], title, when: moved } = change.after;

@@ -109,6 +109,10 @@ export const strings = {
       no: t('dates.edit.move.no', 'Keep it'),
       yes: t('dates.edit.move.yes', 'Move it'),
     },
+    moveInClosedPoll: t(
+      'dates.edit.moveInClosedPoll',
+      'Their answers were for the old date and won’t count for the new one. The poll stays closed.',
+    ),
     overlap: {
       title: t('dates.edit.overlap.title', 'These times overlap'),
       no: t('dates.edit.overlap.no', 'Keep it'),

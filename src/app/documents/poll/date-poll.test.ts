@@ -74,7 +74,7 @@ test('a changed reply can be undone, and a vote from an older tab outranks a no'
 test('a reply that races with closing counts, and the poll says that it came late', () => {
   const { ana, bo, meet, say, apply, document, people } = poll();
   say(ana, 'yes');
-  const reopen = apply(ana, setClosed(selfOf(ana), true, directory));
+  const reopen = apply(ana, setClosed(selfOf(ana), true, directory, { awaitsGuests: false }));
   expect(readClosing(document, people(), directory)).toMatchObject({ by: 'Ana', late: [] });
   say(bo, 'no');
   meet();
@@ -103,7 +103,8 @@ function datedPoll(...replies: Reply[]) {
   return {
     document,
     apply: (edit: Edit) => apply(ana, edit),
-    close: (atMs: number, isClosed = true) => apply(ana, setClosed(selfOf(ana), isClosed, directory, atMs)),
+    close: (atMs: number, isClosed = true) =>
+      apply(ana, setClosed(selfOf(ana), isClosed, directory, { awaitsGuests: false, atMs })),
     winner: () => readResult(document, directory).winner?.title,
   };
 }

@@ -31,8 +31,10 @@ function replacing(editing: Editing, from: Nodes, to: Nodes): Step {
     const tree = values.document.tree(pollTree);
     if (!isLive(tree, from[0])) return undefined;
     const titleOf = ([node]: Nodes): string => cleanTitle(tree.get(node, 'title'));
-    const { winner } = readResult(values.document, directoryOf(session));
-    editing.notify(from[0], notices.moved(titleOf(from), titleOf(to), 'voted for'));
+    const { winner, closedBy } = readResult(values.document, directoryOf(session));
+    // Nobody can answer a closed poll again.
+    const notice = closedBy === undefined ? notices.moved : notices.changed;
+    editing.notify(from[0], notice(titleOf(from), titleOf(to), 'voted for'));
     values.transact(({ root }) => {
       for (const node of from) trashNode(tree, node, selfOf(session));
       for (const node of to) restoreNode(tree, node, false);

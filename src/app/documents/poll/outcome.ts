@@ -39,7 +39,7 @@ const bestShown = 3;
 export function closedPanel(
   host: HTMLElement,
   editing: Editing,
-  { by, late }: Closing,
+  { by, late, isCounting }: Closing,
   best: readonly Answer[],
   /** Undefined: this person is not editing the poll. */
   choose: ((answer: Answer) => MenuItem) | undefined,
@@ -48,6 +48,7 @@ export function closedPanel(
     <p>
       ${strings.closing.closedBy(by)} ${late.length === 0 ? nothing : strings.closing.late(late.map(nameOf))}
     </p>
+    ${isCounting && best.length === 0 ? html`<p>${strings.closing.counting}</p>` : nothing}
     ${best.length > 1 ? html`<p>${strings.closing.tie}</p>` : nothing}
     ${best.slice(0, bestShown).map(
       answer =>

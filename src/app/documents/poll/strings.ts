@@ -93,6 +93,10 @@ export const strings = {
     choose: t('poll.closing.choose', 'Choose as the result'),
     chosen: t('poll.closing.chosen', 'Chosen'),
     tie: t('poll.closing.tie', 'It’s a tie, and none is chosen yet.'),
+    counting: t(
+      'poll.closing.counting',
+      'The result follows once the guests’ last answers have been fetched from the server.',
+    ),
     closedBy: (name: string): string =>
       t('poll.closing.closedBy', '{name} closed this poll.', { name: nameOf(name) }),
     late: (names: readonly string[]): string =>

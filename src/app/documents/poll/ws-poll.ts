@@ -18,6 +18,7 @@ import { selfOf } from '../../people/directory.ts';
 import type { PersonRef } from '../../../workspace/model/people.ts';
 import { recordAgreed } from '../../../workspace/model/agreed.ts';
 import { descriptionField } from '../description.ts';
+import { enteredLines } from '../for-someone.ts';
 import { tracesOf } from '../rename-traces.ts';
 import { DocumentScreen } from '../document-screen.ts';
 import type { Step } from '../editing.ts';
@@ -30,6 +31,8 @@ import { answerForSomeone } from './answer-for.ts';
 import { DateList } from './date-list.ts';
 import { dateStyles } from './date-list.styles.ts';
 import {
+  hasInbox,
+  type ClosingOptions,
   readClosing,
   reply,
   setClosed,
@@ -140,8 +143,12 @@ export class WsPoll extends DocumentScreen {
 
   readonly #choose = ({ key }: Answer): MenuItem => ({
     label: strings.closing.choose,
-    run: () => this.editing.apply(chooseWinner(selfOf(this.session), key, this.viewer.directory)),
+    run: () =>
+      this.editing.apply(chooseWinner(selfOf(this.session), key, this.viewer.directory, this.#closing)),
   });
+  get #closing(): ClosingOptions {
+    return { awaitsGuests: hasInbox(this.session.catalogue.document, this.documentId) };
+  }
 
   #vote({ id, title }: Answer, edit: (voter: PersonRef) => Edit): void {
     if (this.#isFixed) return;
@@ -359,7 +366,7 @@ export class WsPoll extends DocumentScreen {
       ${descriptionField(this.editing, this.isOrganising)}
       <p class="promise" ?hidden=${this.#isFixed}>${hasDates ? strings.dates.promise : promise}</p>
       ${this.#traces({ title: this.name }, people).map(trace => html`<p class="trace">${trace}</p>`)}
-      ${closing && closedPanel(this, this.editing, closing, poll.winner ? [poll.winner] : leadersOf(poll, closing.atMs), this.isOrganising ? this.#choose : undefined)}
+      ${closing && closedPanel(this, this.editing, closing, poll.winner ? [poll.winner] : closing.isCounting ? [] : leadersOf(poll, closing.atMs), this.isOrganising ? this.#choose : undefined)}
       ${
         hasDates
           ? this.#dateList(poll, people, closing?.atMs)
@@ -370,6 +377,11 @@ export class WsPoll extends DocumentScreen {
       ${hasDates || poll.by === 'tally' || declined.length === 0 ? nothing : html`<p class="promise">${strings.none(declined.map(({ name }) => name))}</p>`}
       ${this.#isFixed || !this.isOrganising ? nothing : this.#adding(poll)}
       ${poll.by === 'votes' ? missingLine(this.session, people, directory) : nothing}
+      ${enteredLines(
+        document,
+        people.map(({ deviceId }) => deviceId),
+        directory,
+      ).map(line => html`<p class="trace">${line}</p>`)}
       ${this.#uncounted(poll).map(text => html`<p class="undecided">${text}</p>`)}
       ${readRuleChanges(document, directory)
         .slice(-ruleChangesShown)
@@ -465,7 +477,9 @@ export class WsPoll extends DocumentScreen {
       {
         label: this.#isClosed ? strings.closing.reopen : strings.closing.close,
         run: () =>
-          this.editing.apply(setClosed(selfOf(this.session), !this.#isClosed, this.viewer.directory)),
+          this.editing.apply(
+            setClosed(selfOf(this.session), !this.#isClosed, this.viewer.directory, this.#closing),
+          ),
       },
     ];
   }

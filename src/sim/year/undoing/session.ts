@@ -2,6 +2,7 @@
 import { assert } from '../../../base/assert.ts';
 import { catalogueIdOf, type DocumentId } from '../../../base/ids.ts';
 import { nobleCrypto } from '../../../base/crypto.ts';
+import { reconcileEntered } from '../../../guests/members/on-behalf.ts';
 import { applyUndo } from '../../../workspace/changes/apply-undo.ts';
 import { planUndo, type UndoStep } from '../../../workspace/changes/plan-undo.ts';
 import {
@@ -20,10 +21,19 @@ export const sessionOf = ({ runtime: { documents, replica, spaceId } }: VirtualD
   subscribeDocuments: documents.subscribe.bind(documents),
 });
 
+/** Decisions only bear on the turn of a request that is made anew. */
+const undecided = { decisionOf: () => undefined, owners: () => new Map<number, string>() };
+
 export async function undo(admin: VirtualDevice, request: UndoRequest): Promise<readonly UndoStep[]> {
   const plan = await planUndo(admin.runtime, request);
   const session = sessionOf(admin);
-  applyUndo(admin.runtime, session, plan, (id, edit) => void session.pageOf(id).revertEdit(edit, false));
+  applyUndo(
+    admin.runtime,
+    session,
+    plan,
+    (id, edit) => void session.pageOf(id).revertEdit(edit, false),
+    id => reconcileEntered(admin.runtime, undecided, id),
+  );
   return plan.steps;
 }
 

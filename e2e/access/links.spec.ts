@@ -74,6 +74,7 @@ test('a new link ends the old one, whose user is told whom to ask; members go on
   const gil = await come(browser, old, 'Gil');
   await expect(gil.page.getByRole('heading', { name: 'This link no longer works' })).toBeVisible();
   await expect(gil.page.getByRole('main')).toContainText('Ask Ana');
+  await expect(gil.page).toHaveTitle('Link ended · Peerloom');
   await gil.page.goto(link);
   await gil.shows('Before. Bo. ');
   await gil.append('Gil.');

@@ -13,6 +13,7 @@ export const frameStrings = {
   follow: (name: string): string => t('frame.follow', 'Follow {name}', { name }),
   notHere: t('frame.notHere', 'Not here yet'),
   waiting: t('frame.waiting', 'Waiting…'),
+  linkEnded: t('frame.linkEnded', 'Link ended'),
   besideFailed: t('frame.besideFailed', 'The panels didn’t load. Your page is safe on this device.'),
   networkFailed: t('frame.networkFailed', 'The network view didn’t load.'),
   details: t('frame.details', 'Details'),

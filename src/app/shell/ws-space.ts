@@ -200,7 +200,8 @@ export class WsSpace extends LitElement {
   }
 
   get #title(): string {
-    return this.#joiner.isWaiting ? frameStrings.waiting : this.#documents.title;
+    if (!this.#joiner.isWaiting) return this.#documents.title;
+    return this.session?.lockState()?.leftOut === undefined ? frameStrings.waiting : frameStrings.linkEnded;
   }
 
   /**

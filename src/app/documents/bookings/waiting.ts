@@ -99,7 +99,7 @@ export function waitersOf(
   const lines = people.map((person, at) => `\n${String(at + 1)}. ${person}`);
   const comma = html`<span class="comma">,</span>`;
   return html`<p class="wish waiters">
-    <span class="words">${strings.waiting.list}${join(lines, comma)}</span>
+    <span class="words"><span>${strings.waiting.list}${join(lines, comma)}</span></span>
     ${
       own.length === 0
         ? nothing

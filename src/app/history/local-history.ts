@@ -2,23 +2,19 @@
  * A page's history for the UI: the replica's timeline, with authors' names. A moment is one batch of the log
  * that edited the page.
  */
-import type { ReplicaId, DocumentId } from '../../base/ids.ts';
+import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
-import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
-import { isErasedLog } from '../session/naming.ts';
+import type { AuthorOf } from './moments.ts';
 import type * as Engine from './timeline.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
-import type { Moment, TextTimeline } from '../../replica/documents/text-timeline.ts';
+import type { TextTimeline } from '../../replica/documents/text-timeline.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import type { PageHistory, PageVersion, PastMoment } from '../session/document-session.ts';
 import type { TableOrder } from '../../space/tables/order.ts';
-import type { Profile } from '../../replica/peers/profile.ts';
 import type { LogReader } from '../../space/reading/log-reader.ts';
-
-export type AuthorOf = (replicaId: ReplicaId) => { readonly profile: Profile; readonly self: boolean };
 
 /** History opens with this many segments of the log. Each request for more has four times as many. */
 const firstSegments = 8;
@@ -94,11 +90,11 @@ export class LocalHistory implements PageHistory {
   }
 
   moments(): readonly PastMoment[] {
-    if (!this.isRead || this.#read === undefined) return [];
+    if (!this.isRead || this.#read === undefined || this.#engine === undefined) return [];
     const { timeline, moments } = this.#read;
     const authorOf = this.#authorOf;
     for (const moment of timeline.moments().slice(moments.length))
-      moments.push(new NamedMoment(moment, authorOf));
+      moments.push(new this.#engine.NamedMoment(moment, authorOf));
     return moments;
   }
   textAt(count: number): string {
@@ -109,20 +105,7 @@ export class LocalHistory implements PageHistory {
   }
   async authorAt(index: number): Promise<PastMoment | undefined> {
     const reader = await this.#openReader();
-    const text = reader.replica.text(this.#documentId);
-    const log = index < text.length ? text.relativePosition(index, 1).id?.replicaId : undefined;
-    if (log !== undefined && isErasedLog(reader.replica, log))
-      return { replicaId: log, wallMs: 0, origin: 'erased', ...this.#authorOf(log) };
-    const batch = await reader.authorAt(text, index);
-    if (batch === undefined) return undefined;
-    const { id, replicaId, stamp } = batch;
-    return {
-      replicaId,
-      wallMs: stamp.wallMs,
-      origin: hasPersonalEdit(batch, this.#documentId) ? undefined : 'automatic',
-      copies: reader.replica.copiesOf(id),
-      ...this.#authorOf(replicaId),
-    };
+    return (await this.#loadEngine()).momentAt(reader, this.#documentId, index, this.#authorOf);
   }
   copiesAt(count: number): Copies | undefined {
     const moment = this.#timeline?.moments()[count - 1];
@@ -158,26 +141,5 @@ export class LocalHistory implements PageHistory {
       changes !== undefined &&
       this.#edit(transaction => this.#engine?.restoreVersion(transaction, changes, orders))
     );
-  }
-}
-
-/** A moment that looks up its author's name when it is shown, since people change their names. */
-class NamedMoment implements PastMoment {
-  readonly replicaId: ReplicaId;
-  readonly wallMs: number;
-  readonly origin: PastMoment['origin'];
-  readonly #authorOf: AuthorOf;
-
-  constructor({ replicaId, wallMs, carried, isAutomatic }: Moment, authorOf: AuthorOf) {
-    this.origin = carried ? 'erased' : isAutomatic && 'automatic';
-    this.replicaId = replicaId;
-    this.wallMs = wallMs;
-    this.#authorOf = authorOf;
-  }
-  get profile(): Profile {
-    return this.#authorOf(this.replicaId).profile;
-  }
-  get self(): boolean {
-    return this.#authorOf(this.replicaId).self;
   }
 }

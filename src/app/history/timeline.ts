@@ -5,3 +5,4 @@ export { labelsOf } from '../../space/tables/labels.ts';
 export { pastTableOrders } from '../../space/tables/past-order.ts';
 export { restoreVersion } from '../tables/editing.ts';
 export { mergedPages } from './merged-pages.ts';
+export { momentAt, NamedMoment } from './moments.ts';

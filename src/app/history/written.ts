@@ -9,7 +9,7 @@ import { textsIn } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import type { Written } from '../session/document-session.ts';
-import type { AuthorOf } from './local-history.ts';
+import type { AuthorOf } from './moments.ts';
 
 /** A new period begins after a pause this long, or when someone else writes. */
 export const pauseMs = 60_000;

@@ -169,7 +169,7 @@ export class Finder {
   ofGuests(documentId: DocumentId): NewsEntry[] {
     return readGuests(this.#session.valuesOf(documentId).document).flatMap(
       ({ id, revision, receivedMs, isRemoved, enteredBy }) =>
-        isRemoved || enteredBy === this.#reader.deviceId
+        isRemoved || this.isOwn(enteredBy as DeviceId | undefined)
           ? []
           : {
               id: `${id} ${String(revision)}`,

@@ -8,7 +8,8 @@ import { textsIn } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { SpaceDocuments, TextSession } from '../../space/document-sessions.ts';
 import type { PageSession } from '../session/document-session.ts';
-import { LocalHistory, type AuthorOf } from '../history/local-history.ts';
+import { LocalHistory } from '../history/local-history.ts';
+import type { AuthorOf } from '../history/moments.ts';
 import { StoredUndo } from './stored-undo.ts';
 import { WrittenCount } from '../history/written.ts';
 

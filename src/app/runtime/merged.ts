@@ -1,6 +1,6 @@
 /** Computes what was merged after a disconnection, for the UI. */
 import type { Merge } from '../session/merge-session.ts';
-import type { AuthorOf } from '../history/local-history.ts';
+import type { AuthorOf } from '../history/moments.ts';
 import { changesIn } from '../history/written.ts';
 import type { WatchedMerge } from '../merge/merge-watch.ts';
 

@@ -26,7 +26,7 @@ test('[BOOK9] [BOOK10] a request beyond the limit names its reason, an admin tak
   await choose(ana.page, 'Nine: more', 'Book for someone…');
   await ana.page.getByRole('dialog').getByRole('textbox').fill('Gran');
   await button(ana.page, 'Book').click();
-  await expect(bo.slot('Nine')).toContainText(/Gran \(guest\).*Entered by Ana: Gran/s);
+  await expect(main(bo.page)).toContainText(/Gran \(guest\).*Entered by Ana: Gran/s);
   await button(bo.page, 'Join waiting list: Nine').click();
   await expect(ana.slot('Nine')).toContainText('1. Bo');
   const una = await phone(browser, link);

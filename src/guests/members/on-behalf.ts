@@ -97,7 +97,7 @@ export function reconcileEntered(
   const { document: catalogue } = documents.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
   const kind = catalogue.map('documents').map(documentId).get('kind');
   const values = documents.valuesOf(documentId);
-  const transact: Answerable['transact'] = edit => void values.transact(edit);
+  const transact: Answerable['transact'] = edit => values.transact(() => void edit());
   if (isAnswerableKind(kind))
     reconcile({
       kind,

@@ -112,7 +112,7 @@ class Rules {
     }
     for (const { runtime } of this.#members) runtime.setOnline(true);
     await this.#watch(10_000);
-    await eventually(this.#world, 60_000, () => Promise.resolve(this.#checkEnd()));
+    await eventually(this.#world, 60_000, () => this.#checkEnd());
   }
 
   async #begin(hasGuests: boolean): Promise<void> {

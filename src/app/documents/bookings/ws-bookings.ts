@@ -421,6 +421,12 @@ export class WsBookings extends DocumentScreen {
         : [],
     );
   }
+  /** The tile of a slot with one place has no list of people, so the sheet says who entered them. */
+  #singleOwners(): DeviceId[] {
+    return this.#sheet.slots
+      .flatMap(slot => (slot.kind === 'slot' && !isPast(slot) ? this.#requests.for(slot) : []))
+      .flatMap(request => (isOpen(request, this.group) ? request.deviceId : []));
+  }
   #overlaps(slot: SheetSlot): string[] {
     const requests = this.#requests;
     return requests.overlapping(slot).flatMap(other => {
@@ -495,7 +501,7 @@ export class WsBookings extends DocumentScreen {
         tile: (slot, hasHeading) => {
           const waiters = waiting.get(slot.resource) ?? [];
           const open = this.#requests.for(slot).filter(request => isOpen(request, group));
-          const people = [...open, ...waiters];
+          const people = [...(slot.kind === 'slot' ? [] : open), ...waiters];
           const slotView: SlotView = {
             slotState: stateOf(slot),
             waiting: { waiters, mayAsk: !isClosed && left > 0 && !isPast(slot) },
@@ -518,6 +524,7 @@ export class WsBookings extends DocumentScreen {
           );
         },
       })}
+      ${enteredLines(document, this.#singleOwners(), this.viewer.directory).map(line => html`<p class="trace">${line}</p>`)}
       ${isClosed ? nothing : this.#selection.bar(slots, left, chosen => this.#ask(chosen))}
       ${this.isOrganising ? addForm(this, editing, this.kind, kind => (this.kind = kind)) : nothing}
       ${deletedOf(this.#sheet, this.#requests, group, editing)}

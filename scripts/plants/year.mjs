@@ -294,10 +294,6 @@ const plants = [
     ['this.mayWrite(device) || this.#isKept(key)', 'true'],
   ),
   plant('limit-ignored', 0, 'the decider ignores the limit per person', RULES, ['?? byLimit(request)', '']),
-  plant('list-passed', 0, 'a request passes the waiting list', RULES, [
-    '!facts.isPromoted(request) &&',
-    'false &&',
-  ]),
   plant('removed-stays-listed', 0, 'a removed member stays on a waiting list', SUBMITTER, [
     'removed.includes(one)',
     'false',
@@ -314,7 +310,7 @@ const foundByAct = {
   clash: ['guests-miss-a-clash'],
   season: ['window-hides-bookings', 'one-clock-expires', 'release-ignored'],
   potluck: ['private-reply-shared', 'waiting-guest-submitted', 'promotion-renamed'],
-  rules: ['limit-ignored', 'list-passed', 'removed-stays-listed'],
+  rules: ['limit-ignored', 'removed-stays-listed'],
   arrival: ['promise-acknowledged', 'words-not-salvaged'],
 };
 

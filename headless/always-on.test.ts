@@ -1,7 +1,7 @@
 /**
  * The command itself, in a process of its own, with people who are never there at the same time.
  */
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -168,4 +168,21 @@ test('[PEER1] a test that is killed takes its process with it', { tags: 'slow' }
   // The folder is free again.
   const peer = await startPeer(dataDir);
   expect(await peer.end('SIGTERM')).toBe(0);
+});
+
+test.each([
+  ['headless/peerloom-peer.mjs', '--vitals', '0', '--link'],
+  ['signaling-server/peerloom.mjs', '--port', '0', '--no-stun', '--keep'],
+])('%s leaves no link in the process list', { tags: 'rest' }, async (...args) => {
+  const fragment = encodeLinkFragment(secret);
+  const link = `http://127.0.0.1:${String(server.port)}/s#${fragment}`;
+  const child = spawn(process.execPath, [...args, link, '--data', mkdtempSync(join(root, 'listed-'))]);
+  const listed = () =>
+    execFileSync('ps', ['-ww', '-o', 'args=', '-p', String(child.pid)], { encoding: 'utf8' });
+  try {
+    await expect.poll(listed, { timeout: 120_000 }).toMatch(/^peerloom(-peer)?\s*$/);
+  } finally {
+    child.kill();
+    await once(child, 'exit');
+  }
 });

@@ -18,6 +18,8 @@ const fail = (line: string): void => {
 };
 
 async function main(): Promise<void> {
+  // The arguments may hold a link or a password, and every user of the computer can list them.
+  process.title = 'peerloom-peer';
   const args = process.argv.slice(2);
   const read = (args.includes('--vault') ? readVaultOptions : readOptions)(args, process.env);
   if (read.ok === 'help') print(usage);

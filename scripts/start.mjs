@@ -51,6 +51,8 @@ const NOT_BUILT = /\.(?:test|model|testing)\.ts$|(?:README|SPEC|GLOSSARY)\.md$|^
 
 async function start() {
   endWithNpm('start.mjs');
+  // As the server does, but before a build that takes a minute.
+  process.title = 'peerloom';
   const args = process.argv.slice(2);
   const dev = args.includes('--dev');
   const serverArgs = args.filter(arg => arg !== '--dev');

@@ -42,6 +42,8 @@ const fail = (line: string): void => {
 };
 
 async function main(): Promise<void> {
+  // The arguments may hold a link or a password, and every user of the computer can list them.
+  process.title = 'peerloom';
   const read = readOptions(process.argv.slice(2), process.env);
   if (!read.ok) {
     fail(read.reason);

@@ -1,5 +1,5 @@
 /** Values in consoles and tests, and the calls that every app needs. */
-import { readdirSync } from 'node:fs';
+import { chmodSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
@@ -94,6 +94,20 @@ test('a copy is alone once the server has named nobody else, and a joiner who is
   await expect.poll(() => bo.status, soon).toMatchObject({ alone: true, synced: false });
 });
 
+test('other users of the computer can read nothing, also in a folder that was open to them', async () => {
+  const folder = spaces.folderOf('ana');
+  const openToOthers = () =>
+    readdirSync(folder).filter(name => (statSync(join(folder, name)).mode & 0o077) !== 0);
+  mkdirSync(folder, { mode: 0o755 });
+  const ana = await spaces.open('ana', { signaling: [] });
+  const { link } = ana;
+  await ana.close();
+  expect(openToOthers()).toEqual([]);
+  for (const name of readdirSync(folder)) chmodSync(join(folder, name), 0o755);
+  await spaces.open('ana', { link, signaling: [] });
+  expect(openToOthers()).toEqual([]);
+});
+
 test('deleteSpace refuses an open space, deletes a closed one, and the device can join again without a fork', async () => {
   const bo = await spaces.open('bo', { store: false });
   const { link } = bo;
@@ -103,8 +117,14 @@ test('deleteSpace refuses an open space, deletes a closed one, and the device ca
   await ana.whenDelivered();
   await expect(deleteSpace({ link, folder })).rejects.toMatchObject({ reason: 'busy' });
   await ana.close();
+  const { spaceId } = ana.runtime;
+  mkdirSync(join(folder, 'clusters', `${spaceId}-counter-1`), { recursive: true });
+  mkdirSync(join(folder, 'keyrings'), { recursive: true });
+  writeFileSync(join(folder, 'keyrings', `${spaceId}.json.new`), '');
   await deleteSpace({ link, folder });
-  expect(readdirSync(join(folder, 'spaces'))).toEqual([]);
+  expect(readdirSync(folder, { recursive: true }).filter(path => path.includes(spaceId))).toEqual([
+    join('removed', spaceId),
+  ]);
   const empty = await spaces.open('ana', { link, signaling: [], store: false });
   expect(empty.document('d').toJSON()).toEqual({});
   expect(empty.presence.id).not.toBe(ana.presence.id);

@@ -17,19 +17,23 @@ export async function incarnationAfterDeletion(dataDir: string, spaceId: SpaceId
   return Number(await readFile(markOf(dataDir, spaceId), 'utf8').catch(unlessMissing)) || 0;
 }
 
+const foldersBySpace = ['spaces', 'clusters', 'attachments', 'keyrings'];
+
+/** With what was put aside as damaged, or was being written in a crash. */
+async function pathsOf(folder: string, spaceId: SpaceId): Promise<string[]> {
+  const names = (await readdir(folder).catch(unlessMissing)) ?? [];
+  return names.filter(name => name.startsWith(spaceId)).map(name => join(folder, name));
+}
+
 export async function deleteInFolder(dataDir: string, spaceId: SpaceId): Promise<void> {
-  const spaces = join(dataDir, 'spaces');
-  // With those that were put aside as damaged.
-  const folders = ((await readdir(spaces).catch(unlessMissing)) ?? []).filter(name =>
-    name.startsWith(spaceId),
-  );
+  const folders = await pathsOf(join(dataDir, 'spaces'), spaceId);
   if (folders.length > 0) {
-    const store = await LevelStore.open(join(spaces, spaceId)).catch((cause: unknown) => {
+    const store = await LevelStore.open(join(dataDir, 'spaces', spaceId)).catch((cause: unknown) => {
       throw new OpenFailure(cause instanceof StoreBusy ? 'busy' : 'disk', cause);
     });
     const mark = markOf(dataDir, spaceId);
     try {
-      await mkdir(dirname(mark), { recursive: true });
+      await mkdir(dirname(mark), { recursive: true, mode: 0o700 });
       // The time is more than anybody reaches by counting.
       const incarnation = Math.max(Date.now(), (await incarnationAfterDeletion(dataDir, spaceId)) + 1000);
       await writeDurably(mark, `${mark}.new`, String(incarnation));
@@ -37,12 +41,8 @@ export async function deleteInFolder(dataDir: string, spaceId: SpaceId): Promise
       await store.closed();
     }
   }
-  const paths = [
-    ...[spaceId, ...folders].map(name => join(spaces, name)),
-    join(dataDir, 'attachments', spaceId),
-    join(dataDir, 'keyrings', `${spaceId}.json`),
-  ];
-  for (const path of paths) await rm(path, { recursive: true, force: true });
+  const paths = await Promise.all(foldersBySpace.map(name => pathsOf(join(dataDir, name), spaceId)));
+  for (const path of paths.flat()) await rm(path, { recursive: true, force: true });
   // Last, so that a deletion which is interrupted leaves nothing that cannot be listed.
   await new FolderDirectory(dataDir).forget(spaceId);
 }

@@ -22,6 +22,7 @@ import { KeyringFile } from './keyring-file.ts';
 import { LevelStore } from './level-store.ts';
 import { mailboxNotesIn } from './mailbox-notes.ts';
 import { loadOwn } from './original.ts';
+import { makePrivate } from './private-folder.ts';
 import { processPlatform } from './process-platform.ts';
 import { loadWebRtc } from './webrtc.ts';
 
@@ -54,6 +55,7 @@ export async function openFolder(
 ): Promise<OpenedFolder> {
   const webRtc = (await loadWebRtc())?.nodePlatform ?? relayPlatform;
   const device = webDevice(await openDevice(dataDir));
+  await makePrivate(dataDir);
   const secret = given ?? (await newSecret(device.deviceKey));
   const spaceId = spaceIdOf({ secret, locked });
   const folder = join(dataDir, 'spaces', spaceId);

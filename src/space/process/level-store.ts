@@ -137,7 +137,7 @@ export class LevelStore implements Store, PackReader {
     reach: Reach = nobodyThere,
     onDamage: OnDamage = 'repair',
   ): Promise<LevelStore> {
-    await mkdir(dirname(folder), { recursive: true });
+    await mkdir(dirname(folder), { recursive: true, mode: 0o700 });
     await reach('store.opening');
     const database = await openDatabase(folder).catch((error: unknown) => {
       if (codeOf(error) === 'LEVEL_LOCKED') throw new StoreBusy(folder, { cause: error });

@@ -1,4 +1,4 @@
-/** Erasing history through the screens, and beside other tabs, an always-on copy and a released version. */
+/** Erasing history through the screens, and beside other tabs and an always-on copy. */
 import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { spaceKeysOf } from '../../src/base/space-keys.ts';

@@ -1,5 +1,5 @@
 /** Booking several slots together: all or none. */
-import { Booker, bookers, errorsOf, leaderOf, split } from './booking.ts';
+import { bookers, errorsOf, leaderOf, split, type Booker } from './booking.ts';
 import { expect, test } from '../support/test.ts';
 
 async function choose({ page }: Booker, slots: readonly string[]): Promise<void> {

@@ -1,4 +1,4 @@
-/** Shared tables in real browsers: through reloads, Review and an erasure, and beside tabs of released versions. */
+/** Shared tables in real browsers: through reloads, Review and an erasure. */
 import { expect, test } from '../support/test.ts';
 import { Writer, allEqual } from '../support/writer.ts';
 import { unfold } from '../access/access-screens.ts';

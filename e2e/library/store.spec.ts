@@ -1,4 +1,4 @@
-/** `space.store` in browsers: a bank whose leader is killed, a second tab, and a member of a released version. */
+/** `space.store` in browsers: a bank whose leader is killed, and a second tab. */
 import type { Page } from '@playwright/test';
 import { commitSeed } from '../../scripts/commit.mjs';
 import { SeededRandom } from '../../src/base/random.ts';

@@ -91,8 +91,8 @@ export const rulePlants = [
     'ERASE9',
     'revisions-stay',
     'the store keeps its earlier values',
-    'src/replica/raft-group/renewal.ts',
-    ['machine.value.dropRevisions();', ''],
+    'src/replica/raft-group/epochs.ts',
+    ['machine.dropRevisions();', ';'],
   ),
   plant(
     'ERASE11',

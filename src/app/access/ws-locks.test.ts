@@ -222,7 +222,7 @@ describe('removing a device', () => {
     await expect.poll(stays).toEqual([[1, 2]]);
   });
 
-  test('leaves a note for older tabs, which no list here shows', () => {
+  test('lists no note that version 1.5 has stored at a key rotation', () => {
     session.catalogue.transact(document =>
       document.map('documents').map(noticeEntryIds[0]!).set('kind', 'lock'),
     );

@@ -55,7 +55,6 @@ export interface NewsEntry {
   /** A guest's request on a sheet. `wish` is the booking request's id; the name is stored. */
   readonly request?: {
     readonly wish: string;
-    /** Tabs of released versions read the same list, and know only these. */
     readonly did: 'asked' | 'cancelled' | 'changed';
     readonly isMovedUp?: true;
   };

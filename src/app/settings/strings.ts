@@ -146,7 +146,7 @@ export const storageStrings = {
   compactOffer: (bytes: number): string =>
     t(
       'settings.storage.compactOffer',
-      'Compacting saves about {bytes} on every device. All history stays. Anyone on an older version of Peerloom will have to update, and you can’t undo it.',
+      'Compacting saves about {bytes} on every device. All history stays. You can’t undo it.',
       { bytes: bytesOf(bytes) },
     ),
   compact: t('settings.storage.compact', 'Compact this space'),

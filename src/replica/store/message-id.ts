@@ -8,6 +8,7 @@ import type { Value } from '../../crdt/value.ts';
 import { damageOf, fieldOf, type DamagedRecord } from './records.ts';
 
 /** Pinned: stored by field name. */
+// oxlint-disable-next-line typescript/consistent-type-definitions -- An interface with an optional field is no `Value`.
 export type StoredMessage = {
   readonly epochId: string;
   /** The name of `epochId` up to version 1.3. Only `readMessage` reads it. */

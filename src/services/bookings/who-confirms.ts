@@ -53,7 +53,7 @@ export interface Confirmers {
   /** The devices that vote now, as far as this one knows. */
   readonly voters: readonly DeviceId[];
   /**
-   * Why a choice is not in effect. `leader`: the deciding device has not seen it, or runs an older version.
+   * Why a choice is not in effect. `leader`: the deciding device has not seen it.
    * `meeting`: the devices have yet to be online together.
    */
   readonly pending: 'leader' | 'meeting' | undefined;

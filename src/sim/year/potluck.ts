@@ -1,18 +1,12 @@
 /**
- * An act of a year: a potluck with two places. Guests and members wait for them and drop out, an organiser
- * changes her mind about sharing replies, and in some seeds a member's tab runs an older version (BOOK8,
- * GUEST20, GUEST23).
+ * An act of a year: a potluck with two places. Guests and members wait for them and drop out, and an organiser
+ * changes her mind about sharing replies (BOOK8, GUEST20, GUEST23).
  */
 import { assert, assertNever } from '../../base/assert.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { questionTagOf, type SheetReply } from '../../base/sheet-reply.ts';
-import {
-  addRequest,
-  readBookings,
-  markWithdrawn,
-  type SheetSlot,
-} from '../../services/bookings/booking-sheet.ts';
+import { readBookings, type SheetSlot } from '../../services/bookings/booking-sheet.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import {
   questionOf,
@@ -31,7 +25,6 @@ import type { GuestClient } from '../../guests/client.ts';
 import { replyOf, requestIdOf } from '../../guests/members/guest-requests.ts';
 import { itemOf } from '../../guests/members/items.ts';
 import { bookFor, cancelFor } from '../../guests/members/on-behalf.ts';
-import { profileOf, readGuests } from '../../services/guest-links/records.ts';
 import { stands } from '../../guests/person.ts';
 import type { SheetContent } from '../../services/guest-links/view.ts';
 import { must } from '../checker.ts';
@@ -52,7 +45,6 @@ const weights = {
   cancelFor: 1,
   toggleSharing: 2,
   leave: 2,
-  releasedTab: 1,
 };
 const stepCount = 24;
 const places = 2;
@@ -75,7 +67,7 @@ interface PotluckPlan {
 export function planPotluck(seed: string): PotluckPlan {
   const random = new SeededRandom(seed).split('potluck');
   const showsNames = random.below(2) === 0;
-  const kinds = weighted({ ...weights, releasedTab: random.below(3) === 0 ? weights.releasedTab : 0 });
+  const kinds = weighted(weights);
   const steps: Step[] = Array.from({ length: stepCount }, () => ({
     kind: pick(random, kinds),
     who: random.below(cooks.length),
@@ -116,27 +108,6 @@ function sheetIn({ view }: GuestClient): SheetContent {
  * What a writer of 1.1 to 1.3 does with every stored answer: it knows booking requests, and no guest's
  * waiting list.
  */
-function reconcileAsReleased(member: Member): void {
-  const { document, transact, nowMs } = targetOf(member, 'bookings', shiftsId);
-  const { requests } = readBookings(document, shiftsId);
-  const slot = tableOf(member);
-  for (const guest of readGuests(document))
-    transact(() => {
-      const asked = guest.requests.map(request => requestIdOf(guest, request));
-      for (const { name, deviceId, isWithdrawn } of requests)
-        if (deviceId === guest.id && !isWithdrawn && !asked.includes(name)) markWithdrawn(document, name);
-      for (const random of asked.filter(name => !document.map('wishes').has(name)))
-        addRequest(document, {
-          ...profileOf(guest),
-          deviceId: guest.id,
-          slot,
-          place: 0,
-          wallMs: nowMs,
-          random,
-        });
-    });
-}
-
 class Potluck {
   readonly counts: Record<string, number> = {};
   readonly story: string[] = [];
@@ -148,7 +119,6 @@ class Potluck {
   #fragment = '';
   /** In the order in which they were made. */
   readonly #asked: Asked[] = [];
-  #hasReleasedTab = false;
   /** By wording: which question it is. A correction keeps the number. */
   readonly #questions = new Map([[questionTagOf(question), 0]]);
   /** Every reply that was given, also those that were changed since. */
@@ -319,11 +289,6 @@ class Potluck {
         asked.isCancelled = true;
         return;
       }
-      case 'releasedTab':
-        this.#hasReleasedTab = true;
-        reconcileAsReleased(member);
-        this.#count('releasedTabs');
-        return;
       default:
         assertNever(kind);
     }
@@ -378,9 +343,8 @@ class Potluck {
     for (const { wish: requestId, waits, reply } of standing) {
       const state =
         decisions.decisionOf(requestId)?.type ?? (positionOf(requestId) >= 0 ? 'waiting' : 'lost');
-      const isRefusable = !waits || this.#hasReleasedTab;
       must(
-        state === 'confirmed' || state === 'waiting' || (state === 'taken' && isRefusable),
+        state === 'confirmed' || state === 'waiting' || (state === 'taken' && !waits),
         'a waiting guest keeps their turn, and then their place',
         () => `for ${name}, ${reply.text} is ${state}`,
       );
@@ -399,7 +363,6 @@ class Potluck {
       'a guest has only the places that they ask for',
       () => `${name} has ${String(owners)}`,
     );
-    if (this.#hasReleasedTab) return;
     // Those who were promoted from the waiting list count as before all who wait.
     const positions = standing.flatMap(({ wish: requestId, waits, cook }) =>
       waits && cook !== undefined ? positionOf(requestId) : [],

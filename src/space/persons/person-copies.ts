@@ -1,5 +1,5 @@
 /**
- * Which devices belong to one person, from the signed statements in the catalogue. Older versions write them
+ * Which devices belong to one person, from the signed statements in the catalogue. Earlier versions wrote them
  * only into the Raft group's store, so members copy those. A statement counts only if its signatures are
  * valid.
  */

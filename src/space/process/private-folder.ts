@@ -16,8 +16,8 @@ export async function makePrivate(dataDir: string): Promise<void> {
     const path = join(dataDir, name);
     const { mode = 0 } = (await stat(path).catch(unlessMissing)) ?? {};
     if ((mode & ofOthers) === 0) continue;
-    await chmod(path, mode & ~ofOthers).catch((error: NodeJS.ErrnoException) => {
-      if (!cannotChange.includes(error.code ?? '')) throw error;
+    await chmod(path, mode & ~ofOthers).catch((error: unknown) => {
+      if (!cannotChange.includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
     });
   }
 }

@@ -63,7 +63,6 @@ export const moveNode =
 export function trashNode(tree: DocumentTree, node: OpId, by: PersonRef): boolean {
   const spot = tree.spotOf(node);
   if (spot === undefined || tree.isDeleted(node)) return false;
-  // Released versions read `by` and `was` of booking sheets.
   tree.set(node, 'by', by.name);
   tree.set(node, 'was', spot.index);
   tree.set(node, 'deleter', encodePerson(by));

@@ -58,7 +58,7 @@ function startOf(event: ICAL.Component): Start {
 }
 const textOf = (event: ICAL.Component, name: string): string =>
   String(event.getFirstPropertyValue(name) ?? '');
-/** The venue is part of the name, where guests, printouts and older versions all show it. */
+/** The venue is part of the name, where guests and printouts show it. */
 function labelOf(event: ICAL.Component, master = event): string {
   const [name = '', venue = ''] = ['summary', 'location'].map(key =>
     (textOf(event, key) || textOf(master, key)).trim(),

@@ -49,7 +49,13 @@ export class PbftWorld extends ByzantineWorld<PbftChange, PbftLog, PbftDriver, P
     const random = new SeededRandom(`pbft ${basePlan.seed}`);
     const cast = pickCast(basePlan, random, true, random.below(2) === 0);
     const liar = memberOf(cast.twins[0] ?? 0, 0);
-    super(cast, pbft(hash, cast.voters, cast), (...parts) => new Device(...parts), tamperAs(liar), trace);
+    super(
+      cast,
+      pbft(hash, cast.voters, { version: cast.version }),
+      (...parts) => new Device(...parts),
+      tamperAs(liar),
+      trace,
+    );
     this.logs = new PbftChecker(cast.voters, liar, (index, item) => {
       this.decided(index, item);
     });

@@ -69,7 +69,7 @@ export class TendermintWorld extends ByzantineWorld<
     const cast = pickCast(basePlan, random, random.below(4) > 0);
     // The host that admits a newcomer tells it which voters to trust.
     const group = { voters: cast.voters };
-    const kind = tendermint(hash, () => group.voters, cast);
+    const kind = tendermint(hash, () => group.voters, { version: cast.version });
     const isAlwaysLate = Number(basePlan.seed) % 16 === 5;
     super(
       isAlwaysLate ? { ...cast, plan: { ...cast.plan, ...alwaysLate } } : cast,

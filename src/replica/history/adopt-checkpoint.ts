@@ -11,7 +11,8 @@ import { namedBy } from '../../sync/access/aside.ts';
 import { Numbers, span } from '../../sync/numbers.ts';
 import { counterAfter } from '../../sync/spot.ts';
 import type { Wiring } from '../wiring.ts';
-import { type BatchIndex, sizeClassOf, sizeClasses } from './batch-index.ts';
+import type { BatchIndex } from './batch-index.ts';
+import { sizeClassOf, sizeClasses } from './index-format.ts';
 import { type CheckpointExtras, isRecord } from './checkpoint.ts';
 import type { SharedCheckpoint } from './shared-checkpoint.ts';
 

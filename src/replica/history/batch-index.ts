@@ -16,12 +16,10 @@ import type { Batch } from '../../sync/batch.ts';
 import type { Numbered } from '../../sync/branches.ts';
 import { Numbers } from '../../sync/numbers.ts';
 import type { Delivered, StoredIndex } from '../../sync/delivery-order.ts';
+import { blockKeyBytes, sizeClasses, sizeClassOf, sizeUnit } from './index-format.ts';
 
 /** Three hashes of sixteen words, each with an offset. */
 export const indexKeyBytes = 3 * 17 * 4;
-/** A batch of size class `n` has at most `sizeUnit << n` bytes. */
-const sizeUnit = 320;
-export const sizeClasses = 16;
 
 type Log = Pick<Batch, 'replicaId' | 'incarnation'>;
 type Branches = Pick<BatchLog, 'branchNamed' | 'branchesOf' | 'forked'>;
@@ -48,8 +46,6 @@ export function writeOrder(writer: Writer, entries: Column): Writer {
   return writer;
 }
 
-export const sizeClassOf = ({ bytes }: Batch): number => 32 - Math.clz32(bytes.length / sizeUnit);
-
 /**
  * A stored record with the fingerprints of `from <= logIndex < to`. It shares a table with the packs
  * (compressed runs of batches), under a key prefix of its own.
@@ -59,7 +55,6 @@ interface Block {
   readonly from: number;
   readonly to: number;
 }
-export const blockKeyBytes = 17;
 export const blockKeyOf = (hash: Uint8Array): string => `02${toHex(hash.subarray(0, blockKeyBytes - 1))}`;
 export const isBlockKey = (key: string): boolean => key.startsWith('02');
 

@@ -12,10 +12,14 @@ import type { Branch } from '../../sync/branches.ts';
 import { decodeSpaceState } from '../disk/decode-snapshot.ts';
 import { encodeSpaceState, type SpaceState } from '../disk/snapshot.ts';
 import type { Wiring } from '../wiring.ts';
-import { blockKeyBytes, type BatchIndex } from './batch-index.ts';
+import type { BatchIndex } from './batch-index.ts';
+import { blockKeyBytes } from './index-format.ts';
 import { noForks, readForks, writeForks } from './checkpoint-forks.ts';
 import { checkpointVersion } from './history.ts';
-import { type Segments, segmentsCacheId } from './segments.ts';
+import type { Segments } from './segments.ts';
+
+/** The key of the segments among the caches. No document has this id. */
+const segmentsCacheId = 'f'.repeat(32) as DocumentId;
 
 /** What a checkpoint has beyond a snapshot. */
 export interface CheckpointExtras {

@@ -4,11 +4,8 @@
  * then on.
  */
 import { Writer, decode, readSome } from '../../base/codec.ts';
-import { type DocumentId, idBytes } from '../../base/ids.ts';
+import { idBytes, type DocumentId } from '../../base/ids.ts';
 import { type Batch, documentSection } from '../../sync/batch.ts';
-
-/** Its key among the caches of a checkpoint. No document has this id. */
-export const segmentsCacheId = 'f'.repeat(32) as DocumentId;
 
 export class Segments {
   readonly size: number;

@@ -15,7 +15,8 @@ import { span } from '../../sync/numbers.ts';
 import { inflate, writeColumn } from '../../sync/packs/columns.ts';
 import { decodeSpaceState } from '../disk/decode-snapshot.ts';
 import { type LogEnd, type SpaceState, encodeSpaceState } from '../disk/snapshot.ts';
-import { sizeClasses, writeOrder } from './batch-index.ts';
+import { writeOrder } from './batch-index.ts';
+import { sizeClasses } from './index-format.ts';
 import { isRecord } from './checkpoint.ts';
 import { checkpointMessage } from './history.ts';
 

@@ -19,7 +19,8 @@ import { type LogEnd, encodeSpaceState } from '../disk/snapshot.ts';
 import type { DocumentEngine } from '../documents/document-engine.ts';
 import { Documents } from '../documents/documents.ts';
 import type { UnverifiedRange } from './adopt-checkpoint.ts';
-import { BatchIndex, sizeClasses } from './batch-index.ts';
+import { BatchIndex } from './batch-index.ts';
+import { sizeClasses } from './index-format.ts';
 import { isRecord } from './checkpoint.ts';
 import { type SharedCheckpoint, decodeShared } from './shared-checkpoint.ts';
 

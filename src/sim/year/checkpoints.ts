@@ -7,7 +7,7 @@ import { SeededRandom } from '../../base/random.ts';
 import type { OpId } from '../../crdt/context.ts';
 import { Text } from '../../crdt/text/text.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
-import { sizeClasses } from '../../replica/history/batch-index.ts';
+import { sizeClasses } from '../../replica/history/index-format.ts';
 import type { SharedCheckpoint } from '../../replica/history/shared-checkpoint.ts';
 import { verifierInThread } from '../../space/history/joiner/verifier-port.ts';
 import type { LazyAdapters } from '../../space/runtime/platform.ts';

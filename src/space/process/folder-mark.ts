@@ -21,9 +21,10 @@ export class FolderMark {
   get isSet(): boolean {
     return this.#isSet;
   }
-  set(): Promise<void> {
+  async set(): Promise<void> {
+    if (this.#isSet) return;
     this.#isSet = true;
-    return storeFile(this.#file, '');
+    await storeFile(this.#file, '');
   }
   clear(): void {
     this.#isSet = false;

@@ -65,7 +65,8 @@ for (const hasMailbox of [true, false])
       requests: performance.getEntriesByType('resource').map(({ name, startTime }) => ({ name, startTime })),
     }));
     // The relay is another way to the text.
-    const mayBeEarly = (name: string) => needed.test(name) || /\/(?:relay[.-]|icon\.svg|manifest)/.test(name);
+    const mayBeEarly = (name: string) =>
+      needed.test(new URL(name).pathname) || /\/(?:relay[.-]|icon\.svg|manifest)/.test(name);
     const lazy = requests.filter(({ name }) => !mayBeEarly(name));
     expect(lazy.map(({ name }) => name).join()).toContain('/beside-');
     expect(lazy.filter(({ startTime }) => startTime < shownMs)).toEqual([]);

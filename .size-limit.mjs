@@ -35,9 +35,9 @@ async function ofExport(library, name, kB) {
 }
 
 export default [
-  ofApp('first editable page', firstPage, 363),
+  ofApp('first editable page', firstPage, 361),
   ofApp('offline copy', offlineCopy, 1830),
-  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 276),
+  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 278),
   ...catalogues.map(file => ofApp(file, [file], 46)),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),

@@ -282,3 +282,8 @@ function readDependencies(reader: Reader): BatchId[] {
   }
   return dependencies;
 }
+
+/** The batches that it comes after. */
+export function namedBy({ previous, dependencies }: Batch): readonly BatchId[] {
+  return previous === undefined ? dependencies : [previous, ...dependencies];
+}

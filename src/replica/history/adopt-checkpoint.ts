@@ -6,8 +6,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
-import type { Batch } from '../../sync/batch.ts';
-import { namedBy } from '../../sync/access/aside.ts';
+import { namedBy, type Batch } from '../../sync/batch.ts';
 import { Numbers, span } from '../../sync/numbers.ts';
 import { counterAfter } from '../../sync/spot.ts';
 import type { Wiring } from '../wiring.ts';

@@ -9,6 +9,7 @@ import { partIdOf, type Put } from '../../services/mailbox/messages.ts';
 import type { StoreTransaction } from '../../storage/store.ts';
 import { decodeBackup } from '../../sync/backup.ts';
 import {
+  namedBy,
   decodeBatch,
   isPack,
   isSigned,
@@ -17,7 +18,6 @@ import {
   type Batch,
 } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { namedBy } from '../../sync/access/aside.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 import { must } from '../checker.ts';
 import { isSignedBy } from '../signer.ts';

@@ -6,11 +6,7 @@
  */
 import type { BatchId } from '../../base/ids.ts';
 import { asideBatchesMax, asideBytesMax } from '../../base/limits.ts';
-import type { Batch } from '../batch.ts';
-
-export function namedBy({ previous, dependencies }: Batch): readonly BatchId[] {
-  return previous === undefined ? dependencies : [previous, ...dependencies];
-}
+import { namedBy, type Batch } from '../batch.ts';
 
 export class Aside<Item extends { readonly batch: Batch }> {
   /** The oldest first. */

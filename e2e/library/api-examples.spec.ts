@@ -32,7 +32,7 @@ function examplesIn(folder: string) {
         code,
         output: [...code.matchAll(/console\.log\(.*\); \/\/ (.*)/g)].map(([, line]) => line),
         // Only a browser opens a space without a folder.
-        needsBrowser: code.includes('openSpace()'),
+        needsBrowser: /openSpace\((?:{ name: '\w+' })?\)/.test(code),
       }));
     });
 }

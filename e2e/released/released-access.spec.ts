@@ -86,7 +86,7 @@ async function showsDocuments(
   const { sheet } = expected;
   await open(page, sheet.name);
   for (const [slot = '', says = ''] of sheet[bookings] ?? sheet.confirmed) {
-    const row = main.getByRole('listitem').filter({ hasText: slot }).first();
+    const row = main.locator('.bookable').filter({ hasText: slot }).first();
     // What a release stored says who has the place. The action that a taken slot offers is today's.
     await expect
       .poll(async () => (await row.innerText()).replace(/\s+/g, ' ').replace(' Join waiting list', '').trim())

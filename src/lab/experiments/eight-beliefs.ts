@@ -185,5 +185,5 @@ export const story: Story = {
     },
     { words: 'the verdict holds', isSo: ({ verdicts }) => verdicts.every(({ holds }) => holds) },
   ],
-  hash: '22b48d2a28627929',
+  hash: '6695d7c44d1f0101',
 };

@@ -161,7 +161,7 @@ export const story: Story = {
         (recording.verdicts.at(-1)?.atMs ?? 0) > liesMs,
     },
   ],
-  hash: 'b77c1771676b453f',
+  hash: 'e92c2e19894809f3',
 };
 
 const confirmedOn = ({ bookings }: Recording, day: string): readonly number[] => [

@@ -175,5 +175,5 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: 'e0324a19b6ed0ccd',
+  hash: 'c4ee9d3f54bb48f9',
 };

@@ -178,7 +178,7 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: '598a33fecce23aed',
+  hash: '42067be6a7c59d71',
 };
 
 function hasNoOwnerBefore(ms: number): (recording: Recording) => boolean {

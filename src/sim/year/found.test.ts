@@ -83,7 +83,7 @@ test('[BOOK8] [BOOK9] [BOOK10] every decision keeps the sheet’s rules as the d
 });
 
 test('[GUEST20] [GUEST23] guests move up the waiting list in order, and see only shared replies', async () => {
-  const { violation, counts } = await runPotluck(planPotluck('3'));
+  const { violation, counts } = await runPotluck(planPotluck('14'));
   expect(violation).toBeUndefined();
   expect(Object.keys(counts)).toEqual(expect.arrayContaining(['guestsMovedUp', 'sharedReplyChecks']));
 });

@@ -44,10 +44,11 @@ const hashOf = (gate: ModelLock | undefined) => accessHashOf({ crypto, gate });
 export function highestEpochRecord(
   { deviceKey }: Pick<Tab, 'deviceKey'>,
   lock?: ModelLock,
+  mandate: Pick<SignedEpochRecord, 'grants'> = { grants: [] },
 ): SignedEpochRecord {
   const log = { lastTerm: 1, lastIndex: 1, term: 2 };
   const record = { epoch: counterMax, before: 0, signer: toHex(deviceKey), member: 1, ...log };
-  const epochRecord = { record, accessHash: hashOf(lock), grants: [] };
+  const epochRecord = { record, accessHash: hashOf(lock), ...mandate };
   return { ...epochRecord, signature: signatureOf(deviceKey, signedBytes(crypto, spaceId, epochRecord)) };
 }
 export function tell(from: Tab, to: Tab, epochRecord: SignedEpochRecord): void {
@@ -76,6 +77,8 @@ export async function cyBringsElisEpochRecord(): Promise<Record<string, unknown>
   // Also what Eli signs once he has seen the access list, and what Cy signed before it.
   for (const epochRecord of [highestEpochRecord(eli), highestEpochRecord(eli, lock), highestEpochRecord(cy)])
     tell(cy, ana, epochRecord);
+  // A record that claims no takeover needs no admin.
+  tell(cy, ana, highestEpochRecord(eli, lock, {}));
   ask(cy, 'late', 2);
   world.pass(10_000);
   const views = [ana, cy].map(({ group }) => group.view());

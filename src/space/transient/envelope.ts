@@ -6,6 +6,8 @@ import { envelopeKind, tag, transientBytesMax, type Envelope } from './wire.ts';
 
 const signatureBytes = 64;
 const recipientsMax = 1024;
+/** What encrypting adds to a packet: its own head, a nonce and a tag. */
+const encryptionBytes = 2 + 12 + 16;
 
 export const signedPartOf = (envelope: Uint8Array): Uint8Array =>
   concatBytes(utf8('peerloom/transient'), envelope.subarray(0, -signatureBytes));
@@ -34,7 +36,7 @@ export const decodeEnvelope = (bytes: Uint8Array): Decoded<Envelope> =>
       session: reader.id(idBytes),
       sequence: reader.varUint(),
       to: Array.from({ length: reader.varUint(recipientsMax) }, () => reader.id(idBytes)),
-      packet: reader.varBytes(transientBytesMax),
+      packet: reader.varBytes(transientBytesMax + encryptionBytes),
       signature: reader.bytes(signatureBytes),
     };
   });

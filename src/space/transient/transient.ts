@@ -12,8 +12,8 @@ import type { Value } from '../../crdt/value.ts';
 import type { LinkId, Transport } from '../../net/transport.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import { isolated, SpaceClosed } from '../edits.ts';
-import type { Forwarding } from './forwarding.ts';
 import type { Overlay } from './overlay.ts';
+import type { PrivateMessages } from './private-messages.ts';
 import { receivedRate, sentRate, Throttle } from './rates.ts';
 import {
   decodePacket,
@@ -104,7 +104,7 @@ export class Transient {
     isolated(() => this.#watchers.notify());
   });
   readonly #ends: (() => void)[];
-  #forwarding: Promise<Forwarding> | undefined;
+  #forwarding: Promise<PrivateMessages> | undefined;
   readonly #following = new Throttle(forwardedGapMs, () => this.#followMembers());
   /** The last states of the members that forward theirs. */
   readonly #forwarded = new Map<ReplicaId, { readonly session: string; states: States }>();
@@ -138,7 +138,11 @@ export class Transient {
       if (isReady && (to ?? id) === id && this.#host.mesh.send(linkId, 'data', bytes).ok) sent.push(id);
     const distant = this.#distant().filter(({ id }) => (to ?? id) === id);
     const sessions = distant.map(({ session }) => session);
-    if (sessions.length > 0) this.#forward(forwarding => forwarding.send(bytes, sessions));
+    const [session] = sessions;
+    if (session !== undefined)
+      this.#forward(messages =>
+        to === undefined ? messages.sendToAll(bytes, sessions) : messages.sendTo(bytes, to, session),
+      );
     return [...sent, ...distant.map(({ id }) => id)];
   }
   listen(listener: Listener): () => void {
@@ -193,11 +197,11 @@ export class Transient {
   }
 
   /** Loads the code on first use. If that fails, this packet is lost and the next one tries again. */
-  #forward(use: (forwarding: Forwarding) => void): void {
+  #forward(use: (messages: PrivateMessages) => void): void {
     const host = this.#host;
-    this.#forwarding ??= import('./forwarding.ts').then(
+    this.#forwarding ??= import('./private-messages.ts').then(
       code =>
-        new code.Forwarding({
+        new code.PrivateMessages({
           overlay: host.overlay,
           deliver: envelope => this.#envelopeCame(envelope),
           sendToNeighbours: (bytes, except) => {
@@ -268,7 +272,7 @@ export class Transient {
     if (distant.length === 0 || (!hasNewcomer && nowMs < repeat.atMs)) return;
     const count = hasNewcomer ? 0 : repeat.count + 1;
     this.#repeat = { reached: present, count, atMs: nowMs + backoffMs(repeatBackoff, count) };
-    this.#forward(forwarding =>
+    this.#forward(({ forwarding }) =>
       forwarding.send(encodePacket({ type: 'states', states: this.#sentStates() }), []),
     );
   }
@@ -299,7 +303,7 @@ export class Transient {
     const neighbour = [...this.#neighbours].find(([link]) => link.linkId === linkId)?.[1];
     if (neighbour === undefined) return;
     if (isEnvelope(bytes)) {
-      this.#forward(forwarding => forwarding.receive(neighbour.id, bytes));
+      this.#forward(({ forwarding }) => forwarding.receive(neighbour.id, bytes));
       return;
     }
     const decoded = decodePacket(bytes);

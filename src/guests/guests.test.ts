@@ -513,6 +513,20 @@ test.for([
     }),
 );
 
+test('[GUEST1] a view without names shows nobody’s choices, and a guest still sees their own', () =>
+  withLink(pollId, async ({ ana, pia, settle }) => {
+    valuesOf(ana).transact(document => ['Zoo', 'Lake'].forEach(title => void addAnswer(document, title)));
+    await settle();
+    const replies = { [itemsOf(pia).at(-1)!]: 'y' } as const;
+    await pia.reply('Pia', replies);
+    await settle();
+    expect([pia.view?.showsNames, Object.values(pia.view?.receipts ?? {})]).toEqual([
+      false,
+      [{ revision: 1 }],
+    ]);
+    expect([pia.delivery, pia.answer.replies]).toEqual(['received', replies]);
+  }));
+
 test(
   '[GUEST16] a receipt names the choices that were renamed or deleted, until its guest answers again',
   rest,
@@ -528,13 +542,13 @@ test(
         trashNode(document.tree(pollTree), nodeOf('Lake'), selfOf(ana));
       });
       await settle();
-      expect(pia.person.receipt?.changes).toEqual([
+      expect(pia.person.changes).toMatchObject([
         { was: 'Zoo', item: expect.any(String) as string },
         { was: 'Lake' },
       ]);
       await pia.reply('Pia', pia.answer.replies);
       await settle();
-      expect(pia.person.receipt?.changes).toBeUndefined();
+      expect(pia.person.changes).toEqual([]);
     }),
 );
 

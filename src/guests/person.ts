@@ -5,6 +5,7 @@ import { plainLine } from '../base/plain-line.ts';
 import {
   blankAnswer,
   parseAnswer,
+  nodeHashOf,
   requestKeyOf,
   type GuestAnswer,
   type GuestReply,
@@ -72,6 +73,15 @@ export class GuestPerson {
     return this.#view()?.receipts[receiptKeyOf(this.id)];
   }
 
+  /** The choices that were renamed or deleted since they replied to them. */
+  get changes(): NonNullable<Receipt['changes']> {
+    const replied = Object.keys(this.own.replies).map(nodeHashOf);
+    return (
+      this.receipt?.changes?.filter(({ nodes }) => nodes?.some(node => replied.includes(node)) !== false) ??
+      []
+    );
+  }
+
   /** The latest one. Once it is received, the receipt says what counts of it. */
   get answer(): GuestAnswer {
     const { own, receipt } = this;
@@ -83,8 +93,12 @@ export class GuestPerson {
     const { own, receipt = { revision: 0 } } = this;
     const view = this.#view();
     const items = view?.content.kind === 'poll' ? view.content.items : [];
-    const replies = items.flatMap(({ id }, at) => {
-      const reply = (receipt.replies?.[at] ?? '-') as GuestReply | '-';
+    // Where only totals are shown, no receipt says who chose what.
+    const answers = receipt.isRemoved ? [] : [own, parseAnswer(this.#read('counted '))];
+    const counted = answers.find(one => one?.revision === receipt.revision)?.replies ?? {};
+    const replies = items.flatMap(({ id, duplicates = [] }, at) => {
+      const given = [id, ...duplicates].map(one => counted[one]).find(Boolean);
+      const reply = (receipt.replies?.[at] ?? given ?? '-') as GuestReply | '-';
       return reply === '-' ? [] : [[id, reply] as const];
     });
     return {
@@ -159,6 +173,10 @@ export class GuestPerson {
     return parseAnswer(this.#read('')) ?? blankAnswer;
   }
   remember(answer: GuestAnswer): void {
+    const { own } = this;
+    // It counts until the next one is received, which a closed poll never does.
+    if (own.revision === this.receipt?.revision && Object.keys(own.replies).length > 0)
+      this.#write('counted ', JSON.stringify(own));
     this.#write('', JSON.stringify(answer));
   }
 

@@ -67,21 +67,34 @@ export function pollTitleRecorder(document: Document, viewAt: ViewLookup): (sign
   };
 }
 
-/** Returns a function that lists the choices which were renamed or deleted since a guest replied to them. */
-function changeFinder(document: Document, { answers }: Poll): (guest: Guest) => Receipt['changes'] {
+/**
+ * Returns a function that lists the choices which were renamed or deleted since a guest replied to them. With
+ * `others`, also since any of those did, so that the list does not show what the guest chose.
+ */
+function changeFinder(
+  document: Document,
+  { answers }: Poll,
+  others?: readonly Guest[],
+): (guest: Guest) => Receipt['changes'] {
   const tree = document.tree(pollTree);
   const live = answers.map(answer => ({ ...answer, ids: itemIdsOf(answer), item: itemOf(answer).id }));
   const deleted = tree.children('trash').map(id => itemOf({ id, title: cleanTitle(tree.get(id, 'title')) }));
-  return ({ id: guest, replies }) => {
-    const replied = new Set(Object.keys(replies).map(nodeHashOf));
+  const repliedBy = (guests: readonly Guest[]) =>
+    new Set(guests.flatMap(({ replies }) => Object.keys(replies)).map(nodeHashOf));
+  const byAnybody = others && repliedBy(others);
+  const nodesOf = (ids: readonly string[]) => others && { nodes: ids.map(nodeHashOf) };
+  return guest => {
+    const replied = byAnybody ?? repliedBy([guest]);
     const changes = [
       ...live.flatMap(({ id, ids, item, title }) => {
         const was = ids.some(one => replied.has(nodeHashOf(one)))
-          ? formerTitle(document, id, guest, title)
+          ? formerTitle(document, id, guest.id, title)
           : undefined;
-        return was === undefined ? [] : { was, item };
+        return was === undefined ? [] : { was, item, ...nodesOf(ids) };
       }),
-      ...deleted.flatMap(({ id, label }) => (replied.has(nodeHashOf(id)) ? { was: label } : [])),
+      ...deleted.flatMap(({ id, label }) =>
+        replied.has(nodeHashOf(id)) ? { was: label, ...nodesOf([id]) } : [],
+      ),
     ];
     return changes.length > 0 ? changes : undefined;
   };
@@ -127,7 +140,7 @@ export function showPoll(
   const answers = offeredIn(poll, guests, published);
   const more = poll.answers.length - answers.length;
   const closing = readClosing(document, [], directory);
-  const changesOf = changeFinder(document, poll);
+  const changesOf = changeFinder(document, poll, showsNames ? undefined : guests);
   const lettersOf = (person: Respondent | undefined): string =>
     answers.map(({ key }) => person?.replies.get(key)?.charAt(0) ?? '-').join('');
   const shownWith = (hasNames: boolean): Shown => ({
@@ -139,6 +152,7 @@ export function showPoll(
       undecided: closing && poll.winner === undefined ? whyUndecided(poll, closing) : undefined,
       items: answers.map(answer => ({
         ...itemOf(answer),
+        ...(!showsNames && answer.duplicates?.length ? { duplicates: itemIdsOf(answer).slice(1) } : {}),
         yes: answer.voters.length,
         maybe: countOfReply(people, answer, 'maybe'),
         ...(answer.key === poll.winner?.key && { isChosen: true }),
@@ -155,7 +169,7 @@ export function showPoll(
       reach: more > 0 ? { more } : undefined,
     },
     receiptOf: (guest, title) => ({
-      replies: lettersOf(people.find(({ deviceId }) => deviceId === guest.id)),
+      ...(showsNames && { replies: lettersOf(people.find(({ deviceId }) => deviceId === guest.id)) }),
       changes: changesOf(guest),
       titleWas: formerTitle(document, undefined, guest.id, title),
     }),

@@ -388,6 +388,7 @@ export class GuestService implements Service {
       if (this.#isLive(link)) this.#deleteSecrets(link);
       return 'publishing';
     }
+    if (this.#answerable(link.documentId)?.kind === 'bookings') await mailboxes.queue.protect();
     await this.#ingest(link, mailboxes, signal);
     const before = mailboxes.view;
     const status = await this.#publish(link, mailboxes, signal);

@@ -21,9 +21,8 @@ export function pollNewsOf(
   view: View,
   { items, undecided }: PollContent,
 ): TemplateResult {
-  const { receipt } = client.person;
   const chosen = items.find(({ isChosen }) => isChosen);
-  const changes = receipt?.changes?.map(({ was, item }) => {
+  const changes = client.person.changes.map(({ was, item }) => {
     const now = items.find(({ id }) => id === item);
     return html`<p class="problem">
       ${now ? strings().changed(withLocalDates(was), titleOf(now)) : strings().deleted(withLocalDates(was) || strings().untitled)}

@@ -5,7 +5,7 @@
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { isRequest, requestKeyOf, type GuestRequest } from './answer.ts';
-import { derive, encrypt, decrypt, queueTokenOf, type LinkKeys, type Tools } from './keys.ts';
+import { derive, encrypt, decrypt, keyBytes, queueTokenOf, type LinkKeys, type Tools } from './keys.ts';
 import { fetchParts, HostFailure, idOf, signPut, store, type Host } from './parts.ts';
 import { receiptKeyOf } from './view.ts';
 
@@ -26,6 +26,7 @@ export class RequestQueue {
   readonly #token: Uint8Array;
   /** By the id of a part, oldest first. */
   #parts = new Map<string, { readonly owner: string; readonly entry: QueueEntry | undefined }>();
+  #isProtected = false;
 
   constructor(tools: Tools, host: Host, link: LinkKeys) {
     this.#tools = tools;
@@ -45,7 +46,7 @@ export class RequestQueue {
     const parts = await fetchParts(
       this.#host,
       this.#token,
-      ({ id, size }) => size <= entryBytesMax && !known.has(id),
+      ({ id, size }) => size > 0 && size <= entryBytesMax && !known.has(id),
     );
     const listed: typeof known = new Map();
     for (const { id, owner, bytes } of parts) {
@@ -53,6 +54,17 @@ export class RequestQueue {
       if (part !== undefined) listed.set(id, part);
     }
     this.#parts = listed;
+  }
+
+  /** Binds the mailbox to a key that nobody keeps. A guest who bound it could delete others' entries (MAIL30). */
+  async protect(): Promise<void> {
+    if (this.#isProtected) return;
+    const { curves, randomBytes } = this.#tools;
+    const terms = { isLock: false, replaces: [] };
+    const reply = await this.#host(
+      signPut(curves, randomBytes(keyBytes), this.#token, new Uint8Array(), terms),
+    );
+    this.#isProtected = reply.type === 'stored' || (reply.type === 'refused' && reply.reason === 'not-owner');
   }
 
   /** Makes a guest's entries those of `requests`. The ones that are there already keep their positions. */

@@ -69,11 +69,16 @@ export interface ReceivedRequest extends GuestRequest {
 export interface Receipt {
   readonly revision: number;
   readonly isRemoved?: true;
-  /** A letter for each item: a `GuestReply`, or `-`. */
+  /** A letter for each item: a `GuestReply`, or `-`. Absent if the link shows only totals (GUEST1). */
   readonly replies?: string;
   readonly requests?: readonly ReceivedRequest[];
-  /** The choices of a poll that were renamed since this answer or, without `item`, deleted. */
-  readonly changes?: readonly { readonly was: string; readonly item?: string }[] | undefined;
+  /**
+   * The choices of a poll that were renamed since this answer or, without `item`, deleted. One with `nodes`
+   * concerns only a guest who has replied to one of those.
+   */
+  readonly changes?:
+    | readonly { readonly was: string; readonly item?: string; readonly nodes?: readonly string[] }[]
+    | undefined;
   /** The document's title at the time, if it was another. */
   readonly titleWas?: string | undefined;
 }
@@ -89,6 +94,8 @@ export interface PollContent {
     readonly yes: number;
     readonly maybe: number;
     readonly isChosen?: true;
+    /** The ids of equal dates that this item stands for. Only where receipts have no `replies`. */
+    readonly duplicates?: readonly string[];
   })[];
   /** How many people have answered. Versions up to 1.3 did not say. */
   readonly answered?: number | undefined;

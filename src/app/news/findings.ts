@@ -13,7 +13,7 @@ import { readThreads } from '../comments/comments.ts';
 import { boardTree, cardReader, type Card } from '../../workspace/model/board.ts';
 import { cardCommentsMap, decodeCardComment, readComments } from '../../workspace/model/card-comments.ts';
 import type { CatalogueEntry } from '../../workspace/model/catalogue.ts';
-import { nodeOf } from '../../workspace/model/edits.ts';
+import { isLive, nodeOf } from '../../workspace/model/edits.ts';
 import { isNoteOf } from '../../workspace/model/note-ids.ts';
 import { noteIdOf } from '../../workspace/model/notes.ts';
 import { decodePerson, type Directory } from '../../workspace/model/people.ts';
@@ -76,6 +76,9 @@ function lineAround(line: string, at: number): string {
 }
 
 const cardCommentId = (by: DeviceId | undefined, wallMs: number): string => `${String(by)} ${String(wallMs)}`;
+
+export const isComment = ({ type, key }: NewsEntry): boolean =>
+  key !== '' && ['comment', 'reply', 'mention'].includes(type);
 
 /** Who wrote a batch, and when. */
 export interface Writing {
@@ -212,6 +215,21 @@ export class Finder {
             ]
           : [],
     );
+  }
+
+  /** Whether the entry quotes a comment that has been deleted since, alone or with its card. */
+  isDeleted(entry: NewsEntry): boolean {
+    if (!isComment(entry)) return false;
+    const { documentId, key } = located(this.#session, entry);
+    const { document } = this.#session.valuesOf(documentId);
+    if (!document.root.has(boardTree))
+      return !readThreads(document).some(({ comments }) => comments.some(one => one.key === entry.id));
+    const id = nodeOf(key);
+    if (id === undefined || !isLive(document.tree(boardTree), id)) return true;
+    // A mention in the card's note has the id of a character instead.
+    const isInNote = nodeOf(entry.id) !== undefined;
+    const comments = readComments(document, id, this.#directory);
+    return !isInNote && !comments.some(({ by, wallMs }) => cardCommentId(by.deviceId, wallMs) === entry.id);
   }
 
   #commentEntry(text: string, isInvolved: boolean): Pick<NewsEntry, 'type' | 'text'> {

@@ -8,10 +8,11 @@ import { itemOf } from '../../guests/members/items.ts';
 import { addGuestLink } from '../../services/guest-links/links.ts';
 import { markRemoved, storeAnswer } from '../../services/guest-links/records.ts';
 import { handleOf, mentionsOf } from '../../ui/mentions.ts';
-import { beginThread, reply } from '../comments/comments.ts';
+import { beginThread, deleteComment, readThreads, reply } from '../comments/comments.ts';
 import { addCard, addColumn, assign, boardTree, readBoard } from '../../workspace/model/board.ts';
 import { addComment } from '../../workspace/model/card-comments.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
+import { trashNode } from '../../workspace/model/edits.ts';
 import { Note } from '../../workspace/model/notes.ts';
 import { Directory } from '../../workspace/model/people.ts';
 import { selfOf } from '../people/directory.ts';
@@ -75,6 +76,21 @@ test('assignments, mentions, replies and polls are found once, and outlast a rel
   news.readIn(boardId, card.key);
   news.show(pollId);
   expect([found(), news.commentsIn(pageId)]).toEqual([['reply Soon'], 1]);
+});
+
+test('a deleted comment leaves the news, also with its card', () => {
+  const { ana, card, found } = club();
+  const said = { ...ana.profile(), wallMs: 1, text: 'Rude' };
+  const place = { anchor: ana.pageOf(pageId).anchorOf(0, 0), quote: '' };
+  ana.valuesOf(pageId).transact(document => beginThread(document, thread, place, said));
+  ana.valuesOf(boardId).transact(addComment(card.id, { by: selfOf(ana), wallMs: 1, text: 'Also' }));
+  expect(found().sort()).toEqual(['comment Also', 'comment Rude']);
+  ana
+    .valuesOf(pageId)
+    .transact(document => deleteComment(document, thread, readThreads(document)[0]!.comments[0]!.id));
+  expect(found()).toEqual(['comment Also']);
+  ana.valuesOf(boardId).transact(document => void trashNode(document.tree(boardTree), card.id, selfOf(ana)));
+  expect(found()).toEqual([]);
 });
 
 test('a document is marked by what others change in it, until it is shown', () => {

@@ -15,7 +15,7 @@ import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { noteIdPrefix } from '../../workspace/model/note-ids.ts';
 import type { ContentSession, SpaceSession } from '../session/space-session.ts';
-import { Finder, type NewsEntry } from './findings.ts';
+import { Finder, isComment, type NewsEntry } from './findings.ts';
 import { closeEntry } from '../../workspace/model/review.ts';
 import { readGuestLinks } from '../../services/guest-links/links.ts';
 import { guestBookingsIn, guestSentence, movedUpIn, withChanges } from './guest-bookings.ts';
@@ -47,9 +47,6 @@ export function newsOf(session: SpaceSession): News {
   all.set(session, news);
   return news;
 }
-
-const isComment = ({ type, key }: NewsEntry): boolean =>
-  key !== '' && ['comment', 'reply', 'mention'].includes(type);
 
 /** A change of a card says nothing more than a later change does, or an assignment that is still unseen. */
 const isCovered = ({ type, key }: NewsEntry, at: number, entries: readonly NewsEntry[]): boolean =>
@@ -239,6 +236,7 @@ export class News {
       .filter((entry, at, every) =>
         entry.type === 'notice' ? isAmong(entry, notices) : !isCovered(entry, at, every),
       )
+      .filter(entry => !finder.isDeleted(entry))
       // Its answers may all have been removed.
       .filter(entry =>
         entry.request

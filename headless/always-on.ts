@@ -64,10 +64,6 @@ export class AlwaysOn {
     runtime.use(observer);
     const started = runtime.start();
     const mailbox = offline ? undefined : new MailboxService(runtime);
-    if (mailbox !== undefined) {
-      // A removal may have been uploaded to the mailbox while this copy was down.
-      runtime.locks.holdLinksUntil(mailbox.catchUp());
-    }
     await started;
     if (mailbox === undefined) return peer;
     names.setName(name);

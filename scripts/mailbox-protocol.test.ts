@@ -10,7 +10,7 @@ import { HostClient } from '../src/services/mailbox/host-client.ts';
 import { mailboxNameOf } from '../src/services/mailbox/keys.ts';
 import { anchorsOf, applyDelta, deltaOf } from '../src/services/mailbox/list-delta.ts';
 import type { Part } from '../src/services/mailbox/messages.ts';
-import { run } from '../src/space/mailbox/ports.ts';
+import { run } from '../src/space/mailbox/run.ts';
 import { soon, useSpaces } from '../src/space/spaces.testing.ts';
 import { requestOf } from '../src/space/web/mailbox-http.ts';
 import { nobleCrypto } from '../src/base/crypto.ts';

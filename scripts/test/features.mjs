@@ -49,6 +49,7 @@ export const FEATURES = [
   ['export', 'app/export', 'src/app/export/files.test.ts'],
   ['joining without a server', 'app/sharing', 'src/app/sharing/ws-paste.test.ts'],
   ['reading links', 'app/access', 'src/app/access/reader.test.ts'],
+  ['what readers get', 'space/readers', 'src/space/privacy.test.ts [READER1]'],
   ['removal', 'app/access', 'src/app/access/ws-locks.test.ts'],
   ['backups', 'space/backup', 'src/space/backup/backup-with-access.test.ts'],
   ['safety notices', 'app/safety', 'src/app/status/notices.test.ts tips wait'],

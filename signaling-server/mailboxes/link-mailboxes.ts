@@ -25,5 +25,6 @@ export function mailboxesOfLink(link: string): LinkMailboxes | undefined {
   const space = decodeLinkFragment(fragment);
   if (!space.ok) return undefined;
   const keys = mailboxKeysOf(nobleCrypto, spaceKeysOf(nobleCrypto, space.secret).storage);
-  return { kind: 'invitation', names: [keys.name, fileMailboxKeysOf(nobleCrypto, keys).name] };
+  const all = [keys, fileMailboxKeysOf(nobleCrypto, keys), keys.readers ?? []].flat();
+  return { kind: 'invitation', names: all.map(({ name }) => name) };
 }

@@ -7,7 +7,7 @@ import type { BatchId } from './ids.ts';
 
 /** What a link of version 2 carries, and what an access list gives to each of its devices. */
 export interface Key {
-  /** The key of the space and its root, 16 bytes each. */
+  /** The key of the space and its root, 16 bytes each, and perhaps one of `secretMarks`. */
   readonly secret: string;
   /** The seed of the editing link by which this device joined. */
   readonly seed?: string;
@@ -22,6 +22,8 @@ export interface Keyring {
   readonly under?: readonly BatchId[];
   /** The seed of the editing link that this device gives out. */
   readonly ownSeed?: string;
+  /** The device has given out a reading link for `key`, which needs a floor (src/space/readers/SPEC.md). */
+  readonly givesReadingLink?: true;
   /** Signed batches: the access lists, and the other records under `under`. Each has been verified. */
   readonly records: readonly string[];
   /** The secrets that the device no longer uses, the latest last, and since when by its clock. */

@@ -37,11 +37,49 @@ export const keyPurposes = [
 type Derived = readonly [(typeof keyPurposes)[number], Uint8Array];
 
 export function spaceKeysOf(crypto: Crypto, secret: Uint8Array): SpaceKeys {
-  const pseudoRandomKey = crypto.hmacSha256(utf8(keySalt), secret);
+  const shared = readingSecretOf(crypto, secret).subarray(0, secretBytes);
+  const pseudoRandomKey = crypto.hmacSha256(utf8(keySalt), shared);
   // One block of HKDF-Expand is all a 32-byte key needs.
   const expand = (label: string) =>
     crypto.hmacSha256(pseudoRandomKey, concatBytes(utf8(label), Uint8Array.of(1)));
-  return spaceKeysFrom(keyPurposes.map(purpose => [purpose, expand(purpose)]));
+  const keys = spaceKeysFrom(keyPurposes.map(purpose => [purpose, expand(purpose)]));
+  if (secret.length <= secretBytes) return keys;
+  const storageOf = secret[secretBytes] === secretMarks.writers ? writersStorageOf : readersStorageOf;
+  return { ...keys, storage: storageOf(crypto, secret) };
+}
+
+/**
+ * Under an access list, writers and readers have different secrets, which end with one of these. Each step
+ * below is a hash, so readers meet the writers in one room, and cannot decrypt what those store (READER1).
+ *
+ *     writers' key ─▶ writers' storage key ─▶ readers' key ─▶ readers' storage key
+ */
+export const secretMarks = { writers: 1, readers: 2 } as const;
+const keyBytes = 16;
+/** Ends a writers' storage key, since access lists pass earlier storage keys on without their secrets. */
+const writersSuffix = /* @__PURE__ */ utf8('PLWRITER');
+
+function writersStorageOf(crypto: Crypto, secret: Uint8Array): Uint8Array {
+  const hash = crypto.hashParts('peerloom/writers-storage', [secret.subarray(0, keyBytes)]);
+  return concatBytes(hash.subarray(0, -writersSuffix.length), writersSuffix);
+}
+const readersKeyOf = (crypto: Crypto, writersStorage: Uint8Array): Uint8Array =>
+  crypto.hashParts('peerloom/readers-key', [writersStorage]).subarray(0, keyBytes);
+const readersStorageOf = (crypto: Crypto, secret: Uint8Array): Uint8Array =>
+  crypto.hashParts('peerloom/readers-storage', [secret.subarray(0, keyBytes)]);
+
+export const isWritersStorage = (storage: Uint8Array): boolean =>
+  equalBytes(storage.subarray(-writersSuffix.length), writersSuffix);
+
+/** The readers' storage key that belongs to a writers' one. Undefined for any other key. */
+export const readersStorageBeside = (crypto: Crypto, storage: Uint8Array): Uint8Array | undefined =>
+  isWritersStorage(storage) ? readersStorageOf(crypto, readersKeyOf(crypto, storage)) : undefined;
+
+/** What a reading link carries. Only a writers' secret differs from it. */
+export function readingSecretOf(crypto: Crypto, secret: Uint8Array): Uint8Array {
+  if (secret[secretBytes] !== secretMarks.writers) return secret;
+  const key = readersKeyOf(crypto, writersStorageOf(crypto, secret));
+  return concatBytes(key, secret.subarray(keyBytes, secretBytes), Uint8Array.of(secretMarks.readers));
 }
 
 /** The keys by their purposes, however they were derived: 32 bytes of HKDF-SHA-256 each. */
@@ -87,14 +125,18 @@ export interface RestrictedLink {
 
 /** Added to the kind of a link that ends with a generation. */
 const erasedFlag = 16;
+/** Added to the kind of a link whose secret has a mark. The kind says which. */
+const markedFlag = 32;
 
 /** What follows `#` in an invitation: docs/protocols/link.md. */
 export function encodeLinkFragment(secret: Uint8Array, locked?: RestrictedLink): string {
   if (locked === undefined) return toBase64Url(concatBytes(Uint8Array.of(1, linkKinds.edit), secret));
   const { spaceId, seed, generation } = locked;
-  const head = Uint8Array.of(2, (seed ? linkKinds.edit : linkKinds.read) + (generation ? erasedFlag : 0));
+  const flags = (generation ? erasedFlag : 0) + (secret.length > secretBytes ? markedFlag : 0);
+  const head = Uint8Array.of(2, (seed ? linkKinds.edit : linkKinds.read) + flags);
   const tail = new Uint8Array(generation ? [generation >> 8, generation] : []);
-  return toBase64Url(concatBytes(head, fromHex(spaceId), secret, seed ?? new Uint8Array(), tail));
+  const unmarked = secret.subarray(0, secretBytes);
+  return toBase64Url(concatBytes(head, fromHex(spaceId), unmarked, seed ?? new Uint8Array(), tail));
 }
 
 /**
@@ -131,14 +173,15 @@ export function decodeLinkFragment(text: string): LinkFragment {
   if (version > linkVersionMax || bytes.length < 2 + secretBytes) return { ok: false, reason: 'malformed' };
   if (version !== 1 && version !== 2) return { ok: false, reason: 'newer-version' };
   const isRestricted = version === 2;
-  const kind = isRestricted ? flagged & ~erasedFlag : flagged;
+  const kind = isRestricted ? flagged & ~(erasedFlag + markedFlag) : flagged;
   const edits = kind === linkKinds.edit;
   if (!edits && !(isRestricted && kind === linkKinds.read)) return { ok: false, reason: 'unknown-kind' };
   const from = isRestricted ? 2 + idBytes : 2;
   const to = from + secretBytes;
   const end = to + (isRestricted && edits ? seedBytes : 0);
-  if (bytes.length !== end + (kind === flagged ? 0 : 2)) return { ok: false, reason: 'malformed' };
-  const secret = bytes.slice(from, to);
+  if (bytes.length !== end + (flagged & erasedFlag ? 2 : 0)) return { ok: false, reason: 'malformed' };
+  const mark = flagged & markedFlag ? [edits ? secretMarks.writers : secretMarks.readers] : [];
+  const secret = Uint8Array.of(...bytes.subarray(from, to), ...mark);
   if (!isRestricted) return { ok: true, secret };
   const spaceId = toHex(bytes.subarray(2, from)) as SpaceId;
   const generation = bytes.subarray(end).reduce((sum, byte) => 256 * sum + byte, 0);

@@ -5,6 +5,7 @@
 import type { ReplicaId } from '../base/ids.ts';
 import type { HybridTime } from '../clocks/hybrid-logical-clock.ts';
 import type { Counter } from './counter.ts';
+import type { Value } from './value.ts';
 
 /**
  * Names one operation, or one thing that an operation made, for ever: the `counter`-th id that
@@ -44,6 +45,8 @@ export interface Context {
    * never fork.
    */
   readonly forebears?: (replicaId: ReplicaId) => readonly ReplicaId[];
+  /** @internal In a space: the hash that stands for a removed member of a 2P-Set once history is erased. */
+  readonly erasedNameOf?: (value: Value) => string;
 }
 
 /**

@@ -1,6 +1,9 @@
-/** All that erasing history (src/space/erasure) needs of a replica beyond its ordinary commands. */
+/**
+ * All that erasing history (src/space/erasure), and hiding it from readers (src/space/readers), need of a replica
+ * beyond its ordinary commands.
+ */
 import type { BatchId } from '../base/ids.ts';
-import type { Documents } from './documents/documents.ts';
+import type { Documents, SavedDocuments } from './documents/documents.ts';
 import type { Wiring } from './wiring.ts';
 import type { Section } from '../sync/batch.ts';
 import type { Carried } from '../sync/access/carried.ts';
@@ -14,6 +17,10 @@ export interface ErasurePort {
    * refused. Editors are not notified, so call it before `open`.
    */
   carry(operations: Carried, encoded: Section): void;
+  /** As `Documents.save`. */
+  save(): SavedDocuments;
+  /** They leave with the next edit. */
+  addSections(sections: readonly Section[]): void;
 }
 
 export function erasurePortOf({ delivery, log, writeQueue }: Wiring): ErasurePort {
@@ -21,6 +28,8 @@ export function erasurePortOf({ delivery, log, writeQueue }: Wiring): ErasurePor
   return {
     documents,
     isStored: id => log.has(id) && writeQueue.has(id),
+    save: () => documents.save(),
+    addSections: sections => sections.forEach(section => documents.addPending(section)),
     carry: (operations, encoded) => {
       if (typeof documents.applyCarried(operations) !== 'string') documents.addPending(encoded);
     },

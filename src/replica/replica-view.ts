@@ -59,6 +59,10 @@ export class ReplicaView {
   get isAlwaysOn(): boolean {
     return this.#wiring.config.role === 'always-on';
   }
+  /** Whether the log has batches of another device. */
+  get knowsOthers(): boolean {
+    return this.#wiring.devices.others.length > 0;
+  }
   /** Other devices whose batches are in the log, and that may no longer write. */
   get removedDevices(): readonly DeviceId[] {
     return this.#wiring.devices.out;

@@ -162,12 +162,14 @@ export class Wiring {
     this.admission = new Admission({ ...shared, delivery, inbox: this.inbox });
     this.loader = new Loader({
       found: batch => this.admission.found(batch),
+      startAtFloor: () => this.admission.startAtFloor(),
       ...shared,
       ownLog,
       delivery,
       commits,
     });
     this.historyPort = new HistoryPort(this);
+    this.admission.startAtFloor();
     if (restore === undefined) this.loader.load(stored);
     else restore(this);
     const isKnown = (this.loader.ends.clock.get(replicaId) ?? 0) > 0 && devices.known > 1;
@@ -324,8 +326,9 @@ export class Wiring {
   askToReopen(): void {
     const { loader, delivery, writeQueue, ownLog } = this;
     if (this.#askedToReopen || delivery.documents.hasPending || writeQueue.ownUnstored > 0) return;
-    if (loader.isRefuted ? writeQueue.isDroppingSnapshot : !ownLog.isElsewhere) return;
+    const isRefuted = loader.isRefuted || delivery.needsReplay;
+    if (isRefuted ? writeQueue.isDroppingSnapshot : !ownLog.isElsewhere) return;
     this.#askedToReopen = true;
-    this.output.emit({ type: loader.isRefuted ? 'snapshot-refuted' : 'own-log-elsewhere' });
+    this.output.emit({ type: isRefuted ? 'snapshot-refuted' : 'own-log-elsewhere' });
   }
 }

@@ -360,6 +360,7 @@ export class Space {
     const status = spaceStatusOf(sync, {
       mustUpdate: mustUpdate || this.#mailbox?.status.failure === 'must-update',
       outdated: outdated.map(deviceId => ({ deviceId, name: this.#names.names.get(deviceId)?.name })),
+      accessUnchecked: this.runtime.locks.check.hasFailed,
       mustReopen: this.#mustReopen,
       removed: this.runtime.locks.isRemoved,
       synced: this.#synced.holds(sync),

@@ -49,6 +49,11 @@ export interface SpaceStatus {
    * after the update.
    */
   readonly mustUpdate: boolean;
+  /**
+   * The server's mailbox has failed, or was silent for ten seconds, so this device connects to peers without
+   * knowing whether one of them was removed meanwhile.
+   */
+  readonly accessUnchecked: boolean;
   /** The devices that are online with an older protocol version. They sync again once they are updated. */
   readonly outdated: readonly { readonly deviceId: string; readonly name: string | undefined }[];
 }
@@ -63,8 +68,9 @@ export function spaceStatusOf(
     hasServers,
     isExpecting,
     mustUpdate,
+    accessUnchecked,
     outdated,
-  }: Pick<SpaceStatus, 'mustReopen' | 'removed' | 'synced' | 'mustUpdate' | 'outdated'> &
+  }: Pick<SpaceStatus, 'mustReopen' | 'removed' | 'synced' | 'mustUpdate' | 'accessUnchecked' | 'outdated'> &
     Record<'hasServers' | 'isExpecting', boolean>,
 ): SpaceStatus {
   const { peers, keeping, copies, signaling } = status;
@@ -82,6 +88,7 @@ export function spaceStatusOf(
     mustReopen,
     removed,
     mustUpdate,
+    accessUnchecked,
     outdated: Object.freeze(outdated),
   });
 }

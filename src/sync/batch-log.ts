@@ -14,6 +14,7 @@ import type { BatchId, ReplicaId } from '../base/ids.ts';
 import { branchesMax, clockEntriesMax } from '../base/limits.ts';
 import type { Crypto } from '../base/ports.ts';
 import type { ReadonlyVectorClock, VectorClock } from '../clocks/vector-clock.ts';
+import type { Floor } from './access/floor.ts';
 import type { Batch } from './batch.ts';
 import { Branches, countOf, endOf, type Branch, type LogTail, type Numbered } from './branches.ts';
 import { DeliveryOrder, type Delivered, type Known } from './delivery-order.ts';
@@ -69,6 +70,8 @@ export class BatchLog {
   readonly delivered: DeliveryOrder;
   readonly #branches: Branches;
   readonly pasts: Pasts;
+  /** Set on a reader: its clock counts the batches below, which have no log index. Its logs never fork. */
+  floor: Floor | undefined;
   readonly #clock: VectorClock = new Map();
   readonly #frontier = new Set<BatchId>();
   readonly #waiting = new Waiting();
@@ -124,6 +127,7 @@ export class BatchLog {
   }
   /** `batch`: as in `DeliveryOrder.logIndexOf`. */
   has(id: BatchId, batch?: Numbered): boolean {
+    if (this.floor?.ids.has(id) === true || (batch && this.floor?.covers(batch))) return true;
     return !this.#waiting.has(id) && this.delivered.logIndexOf(id, batch) !== undefined;
   }
   isWaiting(id: BatchId): boolean {
@@ -341,6 +345,16 @@ export class BatchLog {
     this.#loading = false;
   }
 
+  /** The log must be empty. */
+  startAt(floor: Floor): void {
+    this.floor = floor;
+    for (const { name, count, id, nextCounter, isHead } of floor.fields.logs) {
+      this.#branches.startAt(name, count, { id, nextCounter });
+      this.#clock.set(name, count);
+      if (isHead) this.#frontier.add(id);
+    }
+  }
+
   /** Adds or extends a log as a checkpoint has it, or a branch after its `parent`. */
   resume(
     name: ReplicaId,
@@ -370,7 +384,7 @@ export class BatchLog {
     if (typeof spot === 'string' || spot.type === 'end') return spot;
     if (this.#clock.size >= clockEntriesMax) return 'crowd';
     const isBranch = spot.type === 'split' || spot.parent !== undefined;
-    if (isBranch && (this.forked.get(batch.replicaId) ?? 0) >= branchesMax) return 'fork';
+    if (isBranch && (this.floor || (this.forked.get(batch.replicaId) ?? 0) >= branchesMax)) return 'fork';
     return spot;
   }
 

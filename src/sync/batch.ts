@@ -100,6 +100,8 @@ export const textSection = 1;
  * none of the log's counters.
  */
 export const documentSection = 2;
+/** A piece of the states from which readers' documents begin. Writers skip it. */
+export const statesSection = 4;
 
 export interface Operations {
   readonly type: 'operations';
@@ -129,6 +131,8 @@ export const recordKinds = {
   compaction: 7,
   carried: 8,
   base: 9,
+  floor: 10,
+  below: 11,
 } as const;
 
 export type Body = Certificate | Operations | RecordBody | UnknownBody;
@@ -170,7 +174,7 @@ function readBody(kind: number, reader: Reader): Body {
     return { type: 'operations', firstCounter, sections };
   }
   const bytes = reader.bytes(reader.left);
-  if (kind <= recordKinds.base) return { type: 'record', kind, bytes };
+  if (kind <= recordKinds.below) return { type: 'record', kind, bytes };
   return { type: 'unknown', kind };
 }
 

@@ -115,6 +115,11 @@ export class Branches {
     );
   }
 
+  /** Adds a log of which we will never have the first `base` batches. */
+  startAt(name: ReplicaId, base: number, tail: LogTail): void {
+    this.#open({ name, author: name, parent: undefined, base }, undefined).tail = tail;
+  }
+
   /** A log begins, or a branch at the end of `parent`. */
   begin({ replicaId: author, sequence, id }: Named, parent: Branch | undefined): Branch {
     const name = parent === undefined ? author : virtualReplicaOf(this.#crypto, author, id);

@@ -32,6 +32,8 @@ import {
 /** Bytes of a root in a clock. */
 export const rootBytes = 16;
 
+export const helloProofBytes = 16;
+
 export type SyncMessage =
   /**
    * The first message on every link. `heard`: whether the other side's hello has arrived, so that each side
@@ -41,6 +43,8 @@ export type SyncMessage =
       readonly type: 'hello';
       readonly replicaId: ReplicaId;
       readonly heard: boolean;
+      /** Shows that the sender has the writers' secret, where readers have another (READER2). */
+      readonly proof?: Uint8Array | undefined;
     }
   /**
    * What the sender's disk holds, which acknowledges every batch that it covers. `partial`: it has
@@ -130,7 +134,8 @@ export function encodeSyncMessage(message: SyncMessage): Uint8Array<ArrayBuffer>
   const writer = new Writer().byte(codes[message.type]);
   switch (message.type) {
     case 'hello':
-      writer.id(message.replicaId).byte(Number(message.heard));
+      writer.id(message.replicaId).byte(Number(message.heard) + (message.proof ? 2 : 0));
+      if (message.proof) writer.bytes(message.proof);
       break;
     case 'clock':
       writer.byte(Number(message.partial) + 2 * Number(message.asks));
@@ -201,7 +206,9 @@ function readMessage(reader: Reader): SyncMessage {
   switch (reader.byte()) {
     case codes.hello: {
       const replicaId = reader.id(idBytes) as ReplicaId;
-      return { type: 'hello', replicaId, heard: readFlags(reader, 1) === 1 };
+      const flags = readFlags(reader, 3);
+      const proof = (flags & 2) !== 0 && { proof: reader.bytes(helloProofBytes) };
+      return { type: 'hello', replicaId, heard: (flags & 1) !== 0, ...proof };
     }
     case codes.clock: {
       const flags = readFlags(reader, 3);

@@ -25,6 +25,12 @@ export function spotOf(
       ? { type: 'begin', parent: stem }
       : { type: 'split', branch: stem, at: 0 };
   }
+  // A reader's log begins at a floor, and its predecessor is only the tail.
+  if (stem?.base === sequence) {
+    if (stem.tail?.id !== previous) return 'broken-chain';
+    const jumps = body.type === 'operations' && body.firstCounter !== endOf(stem);
+    return jumps ? 'counter-jump' : { type: 'end', branch: stem };
+  }
   const before = delivered.find(previous);
   const branch = before && branches.of(before);
   if (before?.replicaId !== replicaId || before.sequence + 1 !== sequence || branch === undefined)

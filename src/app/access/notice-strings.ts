@@ -205,6 +205,14 @@ export const notices = {
           { name },
         ),
   ],
+  replacedCode: (name: string) => [
+    t('lockNotice.replacedCode.title', '{name} has replaced their recovery code.', { name }),
+    t('lockNotice.replacedCode.about', 'The old one opens this space until you make a new link.'),
+  ],
+  showsHistory: () => [
+    t('lockNotice.showsHistory.title', 'This space’s reading links also open what was deleted.'),
+    t('lockNotice.showsHistory.about', 'After you make a new link, readers get only what is there now.'),
+  ],
   nowAdmin: () => [
     t('lockNotice.nowAdmin.youreNowAdmin', 'You’re now an admin of this space.'),
     t('lockNotice.nowAdmin.youCanRemove', 'You can remove people and lost devices in People.'),

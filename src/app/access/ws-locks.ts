@@ -144,10 +144,12 @@ export class WsLocks extends LitElement {
     return (
       this.#split(session, state) ??
       this.#reported(session, state) ??
+      this.#replacedCode(session, state) ??
       this.#noRoom(session) ??
       this.#declined(session, state) ??
       change ??
-      this.#nowAdmin(session, state)
+      this.#nowAdmin(session, state) ??
+      this.#showsHistory(session, state)
     );
   }
 
@@ -243,6 +245,21 @@ export class WsLocks extends LitElement {
       html`${this.#button(strings.keep(device, 1), keep)}
       ${this.#button(`${strings.remove(device, 1)}…`, remove, 'primary')}`,
     );
+  }
+
+  get #newLink(): TemplateResult {
+    return this.#button(all.links.renew, () => void this.#ask({ type: 'renew' }), 'primary');
+  }
+
+  #replacedCode(session: PeopleSession, state: LockState): Line | undefined {
+    const [owner] = state.replacedCodes ?? [];
+    if (owner === undefined || !isAdmin(session, state)) return undefined;
+    return line(notices.replacedCode(nameOf(knownName(session, owner) ?? '')), this.#newLink);
+  }
+
+  #showsHistory(session: ReplicaSession, state: LockState): Line | undefined {
+    const close = state.lock?.showsHistory && isAdmin(session, state) && this.#closer(session, 'history', '');
+    return close ? line(notices.showsHistory(), html`${close} ${this.#newLink}`) : undefined;
   }
 
   #noRoom({ mailbox }: Pick<SpaceSession, 'mailbox'>): Line | undefined {

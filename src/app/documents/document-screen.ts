@@ -188,7 +188,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
   protected deletedItems(): TemplateResult {
     const { lastDeleted, values } = this.editing;
     const count = trashOf(values.document.tree(this.items.tree)).length;
-    return html`${count === 0 ? nothing : this.#deletedList(count)}
+    return html`${count === 0 || this.session.isReader ? nothing : this.#deletedList(count)}
       <div class="undo-notice" role="status">
         ${
           lastDeleted === undefined

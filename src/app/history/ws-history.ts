@@ -40,7 +40,6 @@ export class WsHistory extends LitElement {
   @property({ attribute: false }) documentId: DocumentId | undefined;
   @property({ attribute: false }) values: ValuesSession | undefined;
   @property({ attribute: false }) past: Past | undefined;
-  @property({ attribute: false }) isReader = false;
   @state() private naming = false;
   @state() private moments: readonly PastMoment[] = [];
   @state() private copies: Copies | undefined;
@@ -168,12 +167,7 @@ export class WsHistory extends LitElement {
               ${draftField(this.#draftId, { label: strings.versionName, placeholder: strings.versionExample })}
               <button type="submit" class="button primary">${strings.saveName}</button>
             </form>`
-          : html`<button
-              type="button"
-              class="button"
-              ?hidden=${this.isReader}
-              @click=${() => void this.#startNaming()}
-            >
+          : html`<button type="button" class="button" @click=${() => void this.#startNaming()}>
               ${strings.nameVersion}
             </button>`
       }
@@ -198,7 +192,6 @@ export class WsHistory extends LitElement {
                     <button
                       type="button"
                       class="away"
-                      ?hidden=${this.isReader}
                       title=${strings.unnameShort}
                       aria-label=${strings.unname(version.name)}
                       @click=${() => this.values?.transact(document => forgetVersion(document, version.id))}

@@ -29,9 +29,7 @@ export class WsPast extends LitElement {
    */
   @property({ attribute: false }) past: Past = 1;
   /** The pictures of the space. */
-  @property({ attribute: false }) session:
-    | Pick<SpaceSession, 'valuesOf' | 'subscribeDocuments' | 'isReader'>
-    | undefined;
+  @property({ attribute: false }) session: Pick<SpaceSession, 'valuesOf' | 'subscribeDocuments'> | undefined;
   @state() private refused = false;
   #pieces: readonly PastPiece[] = [];
   #view: EditorView | undefined;
@@ -104,12 +102,7 @@ export class WsPast extends LitElement {
           ${this.refused ? html`<span role="alert">${strings.stillWriting}</span>` : nothing}
         </p>
         <button type="button" class="button" @click=${() => tell(this, 'past-left')}>${strings.close}</button>
-        <button
-          type="button"
-          class="button primary"
-          ?hidden=${this.session?.isReader}
-          @click=${() => this.#restore(history)}
-        >
+        <button type="button" class="button primary" @click=${() => this.#restore(history)}>
           ${strings.restore}
         </button>
       </header>

@@ -14,7 +14,7 @@ import { pageServers } from '../session/page-servers.ts';
 import { markNews } from '../session/space-news.ts';
 import { askWhileSending } from './before-unload.ts';
 import { setVisitMark, visitMarkOf } from './visit-marks.ts';
-import { mailboxStrings, withMailbox, paused } from './strings.ts';
+import { accessUnchecked, mailboxStrings, withMailbox, paused } from './strings.ts';
 import './ws-delivery.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { Jobs, RecurringJob } from '../../space/runtime/jobs.ts';
@@ -115,10 +115,13 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     const status = { ...this.status, isCutOff: this.#isCutOff(), isCompactable };
     const isPaused = this.#runtime.locks.loaded?.isPaused === true;
     const { tone, strong, rest } = mailboxStrings(status, this.#runtime.replica.isReader);
+    const isUnchecked =
+      this.#runtime.locks.check.hasFailed && this.#runtime.replica.status().peers.length > 0;
+    const unchecked = isUnchecked ? ` ${accessUnchecked()}` : '';
     return {
       ...status,
       ...promisesOf(status),
-      evidence: { tone, sentence: isPaused ? paused.sentence : `${strong} ${rest}` },
+      evidence: { tone, sentence: isPaused ? paused.sentence : `${strong} ${rest}${unchecked}` },
       pill: (base, sync) =>
         isPaused && sync.keeping.type !== 'not-kept' ? paused.pill : withMailbox(base, sync, status),
     };

@@ -25,7 +25,7 @@ import { markNews } from '../session/space-news.ts';
 import { setVisitMark, visitMarkOf } from './visit-marks.ts';
 import { openUnseen } from './unseen-space.ts';
 import { HostClient } from '../../services/mailbox/host-client.ts';
-import { run } from '../../space/mailbox/ports.ts';
+import { run } from '../../space/mailbox/run.ts';
 import type { Jobs } from '../../space/runtime/jobs.ts';
 import { webLocks } from '../../space/tab/web-locks.ts';
 import { holderOf, inOneTab } from '../../space/runtime/frozen-tabs.ts';

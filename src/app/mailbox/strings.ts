@@ -189,6 +189,12 @@ function filesSentence(files: readonly FileLeftOut[]): string {
   );
 }
 
+export const accessUnchecked = (): string =>
+  t(
+    'mailbox.accessUnchecked',
+    'This device couldn’t ask the server whether anyone was removed while it was away.',
+  );
+
 /** The status text of a mailbox that is on. */
 export function mailboxStrings(status: ShownStatus, isReader: boolean): MailboxStrings {
   const { isCurrent, isIncomplete, failure, filesLeftOut: files } = status;

@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { HostClient } from '../../services/mailbox/host-client.ts';
 import type { Fetch, Request } from '../../services/mailbox/messages.ts';
 import type { Reply } from '../../services/mailbox/ports.ts';
-import { run } from '../../space/mailbox/ports.ts';
+import { run } from '../../space/mailbox/run.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { EarlyMailbox } from './early-mailbox.ts';
 

@@ -225,7 +225,7 @@ export const strings = {
       title: t('safety.code.replace.title', 'Replace the recovery code?'),
       text: t(
         'safety.code.replace.text',
-        'The old one no longer recovers anything in the app. If someone else may have it, an admin must also make a new link in each space: until then it still holds a working one, and your rights.',
+        'The old one holds a link to each of your spaces. Where you’re an admin, all links end now, guest links too, and the members stay. Elsewhere the admins are asked to make a new link.',
       ),
       no: t('safety.code.replace.no', 'Cancel'),
       yes: t('safety.code.replace.yes', 'Replace it'),

@@ -26,6 +26,7 @@ import { pageServers } from '../session/page-servers.ts';
 import { settingsHref } from '../session/route.ts';
 import type { PeopleSession, SpaceSession } from '../session/space-session.ts';
 import { type OpenSpaces, type OpenSpace, applyAndSend, applyRecord } from './open-spaces.ts';
+import { endReplacedLinks } from '../../space/recovery/replaced-code.ts';
 import { printoutOf } from './printout.ts';
 import { strings } from './strings.ts';
 import { forOthers } from '../session/public-root.ts';
@@ -200,6 +201,9 @@ export const makeCode: Task = async ({ session, spaces, tools, show, report, per
   void sendRecord(person, signal);
   for (const { spaceId, name } of all) {
     const space = await spaces.open(spaceId);
+    await applyRecord(space.runtime);
+    // After a refusal, the space's notice goes on asking for a new link.
+    await endReplacedLinks(space.runtime, session.profile().name);
     await applyAndSend(space);
     const update = (): void => report(spaceId, { name, state: coverageOf(space, code.key) });
     update();

@@ -67,6 +67,7 @@ export interface ReplicaSession {
     | 'nameOf'
     | 'baseOf'
     | 'automatically'
+    | 'erasurePort'
     | 'gate'
     | 'replicaId'
     | 'group'

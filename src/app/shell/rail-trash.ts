@@ -41,7 +41,7 @@ export class RailTrash {
         ? !isTrash && mayManage && !isErased(session, one)
         : isTrash,
     );
-    if (removed.length === 0) return nothing;
+    if (removed.length === 0 || isReader) return nothing;
     const rows = this.#isOpen ? this.#rows.drawn(removed.length) : [];
     return html`<details
       .open=${this.#isOpen}
@@ -55,7 +55,7 @@ export class RailTrash {
         ${repeat(
           rows,
           row => removed[row]?.documentId,
-          row => this.#item(removed, row, isReader),
+          row => this.#item(removed, row),
         )}
       </ul>
       <button
@@ -74,7 +74,7 @@ export class RailTrash {
       </button>
     </details>`;
   }
-  #item(removed: readonly ListedDocument[], row: number, isReader: boolean): TemplateResult | typeof nothing {
+  #item(removed: readonly ListedDocument[], row: number): TemplateResult | typeof nothing {
     const one = removed[row];
     if (one === undefined) return nothing;
     return html`<li aria-posinset=${row + 1} aria-setsize=${removed.length}>
@@ -82,7 +82,6 @@ export class RailTrash {
       <button
         type="button"
         class="restore"
-        ?hidden=${isReader}
         aria-label=${strings.rail.restoreOne(one.shown)}
         @click=${() => tell(this.#host, 'document-restored', one.documentId)}
       >

@@ -78,9 +78,10 @@ export class WsPanel extends LitElement {
     this.selected.focus();
   }
 
-  /** Only a page has comments and a history. */
+  /** Only a page has comments, and only its writers see its history. */
   get #tabs(): readonly PanelTab[] {
-    return this.page === undefined ? ['people'] : tabNames;
+    if (this.page === undefined) return ['people'];
+    return this.session?.isReader === true ? ['people', 'comments'] : tabNames;
   }
 
   get #unread(): number {
@@ -134,7 +135,6 @@ export class WsPanel extends LitElement {
           .history=${this.page?.history}
           .values=${this.values}
           .past=${this.past}
-          .isReader=${this.session?.isReader === true}
         ></ws-history>`;
   }
 

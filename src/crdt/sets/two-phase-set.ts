@@ -37,7 +37,9 @@ export class TwoPhaseSet {
 
   /** Whether `value` was removed, so that it cannot be added. */
   wasRemoved(value: Value): boolean {
-    return this.removed.has(valueKey(value));
+    if (this.removed.size === 0) return false;
+    const erased = this.#context.erasedNameOf?.(value);
+    return this.removed.has(valueKey(value)) || (erased !== undefined && this.removed.has(valueKey(erased)));
   }
 
   /** In the order of their encodings, the same on every replica. */
@@ -69,9 +71,10 @@ export class TwoPhaseSet {
     const reason = this.refuse(ops);
     if (reason !== undefined) return { ok: false, reason };
     const changes: SetChange[] = [];
-    for (const { type, value } of ops) {
+    for (const { type, value: named } of ops) {
+      if (this.wasRemoved(named)) continue;
+      const value = type === 'remove' ? this.#memberNamed(named) : named;
       const key = valueKey(value);
-      if (this.removed.has(key)) continue;
       const here = this.present.has(key);
       switch (type) {
         case 'add':
@@ -90,6 +93,13 @@ export class TwoPhaseSet {
       }
     }
     return { ok: true, changes };
+  }
+
+  /** A removal that an erasure has carried over may name a member by its hash. */
+  #memberNamed(name: Value): Value {
+    const { erasedNameOf } = this.#context;
+    if (this.has(name) || erasedNameOf?.(name) !== name) return name;
+    return this.values().find(value => erasedNameOf(value) === name) ?? name;
   }
 
   #make(type: TwoPhaseSetOp['type'], value: Value): readonly TwoPhaseSetOp[] {

@@ -9,6 +9,8 @@ import type { BatchLog } from '../../sync/batch-log.ts';
 import { recordKinds, type Batch } from '../../sync/batch.ts';
 import type { Access } from '../../sync/access/access.ts';
 import type { ReplicaConfig } from '../config.ts';
+import type { WriteQueue } from '../disk/write-queue.ts';
+import type { PeerNetwork } from '../peers/peer-network.ts';
 import type { Delivery } from '../log/delivery.ts';
 import type { Inbox, Received } from '../log/inbox.ts';
 import type { Output } from '../output.ts';
@@ -21,6 +23,8 @@ export interface AdmissionContext {
   readonly devices: Devices;
   readonly delivery: Delivery;
   readonly inbox: Inbox;
+  readonly writeQueue: WriteQueue;
+  peerNetwork(): PeerNetwork | undefined;
 }
 
 export class Admission {
@@ -38,6 +42,7 @@ export class Admission {
     const { batch } = received;
     const passed = config.gate?.admit(received, this.#has) ?? [received];
     this.found(batch);
+    this.startAtFloor();
     for (const arrival of passed) delivery.admit(arrival);
     if (config.gate !== undefined && batch.sequence === 0) inbox.certified(batch.replicaId);
     this.notify();
@@ -46,8 +51,24 @@ export class Admission {
   /** The gate may have learnt of more writers. */
   release(): void {
     const { config, delivery } = this.#context;
+    this.startAtFloor();
     for (const arrival of config.gate?.release(this.#has) ?? []) delivery.admit(arrival);
     this.notify();
+  }
+
+  /** A reader's gate admits nothing before it knows the floor, so the log is still empty then. */
+  startAtFloor(): void {
+    const { config, log, devices, inbox, writeQueue } = this.#context;
+    const { gate } = config;
+    if (gate?.isAboveFloor !== true || gate.floor === undefined || log.floor !== undefined) return;
+    log.startAt(gate.floor);
+    writeQueue.holdsAll(log.clock);
+    for (const id of log.frontier) writeQueue.heads.add(id);
+    for (const { name, deviceKey } of gate.floor.fields.logs) {
+      devices.certify(name, deviceKey);
+      inbox.certified(name);
+    }
+    this.#context.peerNetwork()?.exchange.floorReached();
   }
 
   /** The disk has our own batch, which has its signature now. */
@@ -67,11 +88,17 @@ export class Admission {
   }
 
   notify(): void {
-    const { config, output, devices } = this.#context;
+    const { config, output, log, delivery, devices } = this.#context;
     for (const bytes of this.#unreported.splice(0)) output.emit({ type: 'lock-came', bytes });
     if (this.#access === config.gate?.access) return;
     this.#access = config.gate?.access;
     devices.letIn();
+    // A record may have named batches below the floor.
+    if (log.floor !== undefined) {
+      log.recheckWaiting();
+      delivery.release();
+    }
+    this.#context.peerNetwork()?.exchange.accessChanged();
     output.emit({ type: 'access-changed' });
   }
 

@@ -15,7 +15,7 @@ import { toHex } from '../../base/bytes.ts';
 import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { Key, Keyring } from '../../base/keyring.ts';
 import { asideBatchesMax, accessRecordsMax } from '../../base/limits.ts';
-import { spaceKeysOf } from '../../base/space-keys.ts';
+import { secretBytes, spaceKeysOf } from '../../base/space-keys.ts';
 import {
   decodeBatch,
   recordKinds,
@@ -36,10 +36,14 @@ import {
   type AccessChain,
 } from '../../sync/access/access.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
+import type { Numbered } from '../../sync/branches.ts';
 import { Aside } from '../../sync/access/aside.ts';
+import { Floors, type Floor } from '../../sync/access/floor.ts';
+import { statesIn } from './floor-states.ts';
 import { bytesIn, recordsIn } from '../../sync/access/keyring.ts';
 import {
   isKeyOf,
+  isReadersSecret,
   keyHashOf,
   linkKeyOf,
   makeEntry,
@@ -73,6 +77,11 @@ type Has = (id: BatchId) => boolean;
 export class Gate {
   /** This device writes no log. */
   readonly isReader: boolean;
+  /** Readers have a secret of their own, and get nothing from below the floor. False for lists up to 1.5. */
+  readonly hidesPast: boolean;
+  /** This device has the readers' secret, so its log begins at the floor. */
+  readonly isAboveFloor: boolean;
+  readonly statesIn = statesIn;
   /** Names the key, for what holds only under it. */
   readonly keyHash: Uint8Array;
   /** Batches of earlier generations that the disk has although it has moved. */
@@ -91,6 +100,7 @@ export class Gate {
   readonly #carriers = new Map<BatchId, Set<BatchId>>();
   /** By device: the latest generation in which it has a log. */
   readonly #generations = new Map<PublicKey, number>();
+  readonly #floors: Floors;
   #generation = 0;
   #aside = new Aside<Arrival>();
   #line: AccessChain = [];
@@ -106,7 +116,12 @@ export class Gate {
     this.keyHash = keyHashOf(crypto, this.#secret);
     for (const record of recordsIn(crypto, spaceId, keyring)) this.#records.set(record.batch.id, record);
     this.#judge();
-    this.isReader = this.#seed === undefined && !this.#access.writers.has(this.#device);
+    this.hidesPast = this.#secret.length > secretBytes;
+    this.isAboveFloor = isReadersSecret(this.#secret);
+    this.isReader =
+      this.isAboveFloor || (this.#seed === undefined && !this.#access.writers.has(this.#device));
+    this.#floors = new Floors(crypto);
+    for (const record of this.#records.values()) this.#floors.add(record);
   }
 
   // ── What is known ─────────────────────────────────────────────────────────────────────────────────────────
@@ -121,6 +136,14 @@ export class Gate {
   /** The valid records, each after those that it depends on. They include later access lists. */
   get records(): readonly AccessRecord[] {
     return [...this.#records.values()];
+  }
+  /** Undefined until somebody has made a reading link. */
+  get floor(): Floor | undefined {
+    return this.hidesPast ? this.#floors.inForce : undefined;
+  }
+  /** Whether readers must not get this batch (READER2). Their logs cannot fork, so they get no forked one. */
+  isWithheld(batch: Numbered, log: Pick<BatchLog, 'forked'>): boolean {
+    return this.hidesPast && (this.floor?.covers(batch) !== false || log.forked.has(batch.replicaId));
   }
   mayWrite(deviceKey: Uint8Array): boolean {
     return this.#access.writers.has(toHex(deviceKey));
@@ -299,13 +322,15 @@ export class Gate {
     const { batch } = arrival;
     if (this.isErased(batch)) return [];
     const { writers } = this.#access;
+    const { floor } = this;
     this.note(batch);
     const admitted: Arrival[] = [];
     if (this.counts(batch)) this.#aside.drain(arrival, has, admitted);
     else this.#aside.add(arrival);
     // If a certificate has rotted on the disk, the rest of its log has waited here for its author.
     const isCertified = batch.body.type === 'certificate' && admitted.length > 0;
-    if (isCertified || this.#access.writers.size > writers.size) this.#admitAll(has, admitted);
+    if (isCertified || this.#access.writers.size > writers.size || this.floor !== floor)
+      this.#admitAll(has, admitted);
     this.#aside.passed(admitted);
     this.#aside.trim();
     return admitted;
@@ -319,12 +344,16 @@ export class Gate {
     return admitted;
   }
   #admitAll(has: Has, admitted: Arrival[]): void {
+    // A reader gets no certificate from below the floor.
+    if (this.isAboveFloor)
+      for (const { name, deviceKey } of this.floor?.fields.logs ?? []) this.certify(name, deviceKey);
     for (const arrival of this.#aside.items())
       if (this.counts(arrival.batch)) this.#aside.drain(arrival, has, admitted);
   }
 
   /** What a device has written itself counts for it, also before its link is known. */
   counts({ id, replicaId }: Pick<Batch, 'id' | 'replicaId'>): boolean {
+    if (this.isAboveFloor && this.floor === undefined) return false;
     const device = this.#authors.get(replicaId)?.device ?? '';
     const isOwn = device === this.#device && !this.isReader;
     return isOwn || this.#access.writers.has(device) || this.#aside.isNamed(id);
@@ -342,7 +371,7 @@ export class Gate {
     if (decodeList('base', batch) !== undefined) this.#bases.set(batch.id, batch);
     trim(this.#bases, accessRecordsMax);
     for (const inner of this.#batchesIn(batch)) {
-      if (readRecord(inner)?.type === 'lock') this.note(inner);
+      if (readRecord(inner) !== undefined) this.note(inner);
       if (this.#records.has(inner.id))
         this.#carriers.set(inner.id, (this.#carriers.get(inner.id) ?? new Set<BatchId>()).add(batch.id));
     }
@@ -388,6 +417,7 @@ export class Gate {
       this.#early.delete(record.batch.id);
       if (isSigned(this.#config.curves, record)) {
         this.#records.set(record.batch.id, record);
+        this.#floors.add(record);
         this.#judge();
       }
       record = [...this.#early.values()].find(early => this.#wouldCount(early));

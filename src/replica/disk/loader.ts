@@ -29,6 +29,8 @@ export interface LoaderContext {
   readonly commits: Commits;
   /** The disk has this batch. */
   readonly found: (batch: Batch) => void;
+  /** As `Admission.startAtFloor`. */
+  readonly startAtFloor: () => void;
 }
 
 export class Loader {
@@ -71,6 +73,7 @@ export class Loader {
   /** `batches`: the stored ones that pass the access check (../access/gate.ts). */
   replay({ heads, outbox, damaged }: StoredSpace, batches: readonly Batch[]): void {
     const { output, log, ownLog, devices, writeQueue, delivery, commits } = this.#context;
+    this.#context.startAtFloor();
     ownLog.load(heads);
     log.load(batches, batch => {
       delivery.loaded(batch);

@@ -74,8 +74,8 @@ export class Snapshots {
     const areOthersTyping = fresh < batchesMax && nowMs - this.#seen.atMs < quietMs;
     if (!isClosing && (areOthersTyping || nowMs - this.#editedMs < quietMs)) return;
     if (!writeQueue.isAtRest || writeQueue.isDroppingSnapshot) return;
-    // Only a checkpoint can describe branches. A short log with a fork is replayed.
-    if (log.forked.size > 0 && encode === undefined) return;
+    // Only a checkpoint can describe branches or a floor. A short log with either is replayed.
+    if ((log.forked.size > 0 || log.floor !== undefined) && encode === undefined) return;
     // The rest at the next tick.
     if (!isClosing && !documents.saveSome()) return;
     const state = this.stateOf(documents);

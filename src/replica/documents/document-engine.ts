@@ -20,6 +20,7 @@ import { decodeTextState, encodeTextState } from '../../crdt/text/state-codec.ts
 import type { Text } from '../../crdt/text/text.ts';
 import type { Reading } from '../../sync/pasts.ts';
 import { renamedBatch } from './document-renaming.ts';
+import { erasedNameOf, withErasedNames } from './erased-names.ts';
 import { renamed } from '../log/renaming.ts';
 
 export interface DocumentEngine {
@@ -28,6 +29,8 @@ export interface DocumentEngine {
   write(batch: DocumentBatch): Uint8Array;
   /** Reads any bytes: a transaction of `author`, or the reason why they are none. */
   read(bytes: Uint8Array, author: ReplicaId): Decoded<DocumentBatch>;
+  /** Also where an erasure has replaced keys that it uses. */
+  apply(document: Document, batch: DocumentBatch): ReturnType<Document['apply']>;
   /** Its state, for a snapshot; equal documents have equal bytes. */
   save(document: Document): Uint8Array;
   load(bytes: Uint8Array, context: Context): Decoded<Document>;
@@ -48,7 +51,7 @@ export interface DocumentEngine {
 const inLog: DocumentOptions = { history: false, isOrdered: true };
 
 export const documentEngine: DocumentEngine = {
-  open: context => new Document(context, inLog),
+  open: context => new Document({ ...context, erasedNameOf }, inLog),
   write: batch => new Writer().varUint(batch.firstCounter).bytes(encodeDocumentBatch(batch)).finish(),
   read: (bytes, author) => {
     const head = decode(bytes, reader => ({
@@ -57,8 +60,12 @@ export const documentEngine: DocumentEngine = {
     }));
     return head.ok ? decodeDocumentBatch(head.value.batch, author, head.value.firstCounter) : head;
   },
+  apply(document, batch) {
+    const applied = document.apply(batch);
+    return applied.ok ? applied : document.apply(withErasedNames(batch, document));
+  },
   save: encodeDocument,
-  load: (bytes, context) => decodeDocument(bytes, context, inLog),
+  load: (bytes, context) => decodeDocument(bytes, { ...context, erasedNameOf }, inLog),
   saveText: encodeTextState,
   loadText: decodeTextState,
   renamed: renamedBatch,

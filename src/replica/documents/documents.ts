@@ -483,7 +483,7 @@ export class Documents {
     const document = this.document(documentId);
     const meant = reading === undefined ? batch.value : this.#engine.renamed(batch.value, document, reading);
     if (meant === undefined) return 'of either branch';
-    const applied = document.apply(meant);
+    const applied = this.#engine.apply(document, meant);
     return applied.ok ? { type: 'document', changes: applied.changes } : applied.reason;
   }
 }

@@ -57,6 +57,7 @@ export function planAdoption(
   extras: CheckpointExtras,
 ): string | (() => UnverifiedRange) {
   const { log, delivery, config } = wiring;
+  if (config.gate?.isAboveFloor === true) return 'a reader starts from the floor';
   if (!log.delivered.isWhole || log.forked.size > 0) return 'the log is too far along';
   const held = new Map<ReplicaId, { count: number; id: BatchId }>();
   for (const end of shared.state.logs) {

@@ -121,8 +121,7 @@ export class BatchIndex implements StoredIndex {
   /** `batch`: the one with this id, if it is at hand. Where a fingerprint is unknown, its log and number decide. */
   logIndexOf(id: BatchId, batch?: Numbered): number | undefined {
     if (batch !== undefined && this.#isAfterFork(batch)) return this.#logIndexInBranches(id, batch);
-    const expected =
-      batch && (this.#log.branchNamed(batch.replicaId)?.logIndexes.at(batch.sequence) ?? Infinity);
+    const expected = batch && this.#logIndexInStem(batch);
     if ((expected ?? 0) >= this.size) return undefined;
     const { high, low } = this.#fingerprint(id);
     if (expected !== undefined)
@@ -134,6 +133,11 @@ export class BatchIndex implements StoredIndex {
       if (at >= 0 && this.#low[this.loadedFrom + at] === low) return this.loadedFrom + at;
     }
     return undefined;
+  }
+  /** Infinite if it has none. */
+  #logIndexInStem({ replicaId, sequence }: Numbered): number {
+    const { base = Infinity, logIndexes } = this.#log.branchNamed(replicaId) ?? {};
+    return (sequence < base ? undefined : logIndexes?.at(sequence - base)) ?? Infinity;
   }
   #isAfterFork({ replicaId, sequence }: Numbered): boolean {
     return (

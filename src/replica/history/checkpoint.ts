@@ -42,10 +42,12 @@ export const isRecord = ({ body }: Batch): boolean =>
 
 const versionWithBlocks = 4;
 const versionWithForks = 5;
+/** A reader's: version 4, after the hash of its floor. */
+const versionWithFloor = 7;
 const blockBatchesMax = 2 ** 16;
 
-export const isCheckpoint = ([version]: Uint8Array): boolean =>
-  version === checkpointVersion || version === versionWithBlocks || version === versionWithForks;
+export const isCheckpoint = ([version = 0]: Uint8Array): boolean =>
+  [checkpointVersion, versionWithBlocks, versionWithForks, versionWithFloor].includes(version);
 
 function writeKeys(writer: Writer, keys: readonly string[]): void {
   writer.varUint(keys.length);
@@ -81,7 +83,9 @@ export function encodeCheckpoint(
 ): Uint8Array {
   const { index, segments, records, caches } = extras;
   const version = log.forked.size > 0 ? versionWithForks : versionWithBlocks;
-  const writer = new Writer().byte(version);
+  const writer = log.floor
+    ? new Writer().byte(versionWithFloor).id(log.floor.hash)
+    : new Writer().byte(version);
   if (version >= versionWithForks) writeKeys(writer, extras.packsOfBranches());
   writeBlocks(writer, index, records);
   if (version >= versionWithForks) writeForks(writer, log);
@@ -112,7 +116,7 @@ export function restoreCheckpoint(
   const { index } = extras;
   const read = decode(bytes, reader => readCheckpoint(wiring, reader, extras));
   if (!read.ok) return undefined;
-  const { state, stems, forks } = read.value;
+  const { state, ends, stems, forks } = read.value;
   if (blocks && index.blocks.every(block => index.fill(block, blocks.get(block.key)))) index.loadedFrom = 0;
   if (forks.branches.length > 0 && index.loadedFrom > 0) return undefined;
   if (delivery.documents.restore(state.documents) !== undefined) return undefined;
@@ -122,13 +126,16 @@ export function restoreCheckpoint(
   for (const { name, logIndexes } of stems) log.resume(name, logIndexes, tails.get(name));
   for (const { name, logIndexes, parent } of forks.branches)
     log.resume(name, logIndexes, tails.get(name), parent);
-  for (const { replicaId: name, id, deviceKey } of state.logs) {
+  for (const { replicaId: name, id, deviceKey } of ends) {
     const { author, base, logIndexes } = log.branchNamed(name) as Branch;
     index.pinned.set(id, logIndexes.at(-1) as number);
     devices.certify(author, deviceKey);
     devices.branched(author, name, base);
   }
-  for (const id of state.frontier) for (const heads of [log.frontier, writeQueue.heads]) heads.add(id);
+  for (const heads of [log.frontier, writeQueue.heads]) {
+    heads.clear();
+    for (const id of state.frontier) heads.add(id);
+  }
   log.delivered.useStoredIndex(extras.index);
   log.delivered.putBack(extras.records);
   if (forks.branches.length > 0)
@@ -156,6 +163,7 @@ export function readingListOf(checkpoint: Uint8Array) {
   decode(checkpoint, reader => {
     const version = reader.byte();
     if (version === versionWithForks) packsOfBranches = readKeys(reader);
+    else if (version === versionWithFloor) reader.id(idBytes);
     else if (version !== versionWithBlocks) return;
     readSome(reader, reader.left, () => {
       keys.push(reader.id(blockKeyBytes));
@@ -166,19 +174,25 @@ export function readingListOf(checkpoint: Uint8Array) {
 }
 
 function readCheckpoint(
-  { config }: Wiring,
+  { config, log }: Wiring,
   reader: Reader,
   { index, segments, records, caches }: CheckpointExtras,
 ) {
   // Copies, since a view would keep the whole record in memory.
   const part = (): Uint8Array => reader.varBytes(reader.left).slice();
   const version = reader.byte();
-  if (version >= versionWithForks) readKeys(reader);
+  const floor = version === versionWithFloor ? reader.id(idBytes) : undefined;
+  if (floor !== log.floor?.hash || (floor === undefined && config.gate?.isAboveFloor === true))
+    reader.fail('another floor');
+  if (version === versionWithForks) readKeys(reader);
   if (version >= versionWithBlocks) readBlocks(reader, index);
-  const forks = version >= versionWithForks ? readForks(reader) : noForks;
+  const forks = version === versionWithForks ? readForks(reader) : noForks;
   const state = decodeSpaceState(part());
   if (!state.ok) reader.fail(state.reason);
-  const ends = state.value.logs;
+  // The index has only the batches above a floor.
+  const ends = state.value.logs
+    .map(end => ({ ...end, count: end.count - (log.floor?.clock.get(end.replicaId) ?? 0) }))
+    .filter(({ count }) => count > 0);
   const counts = new Map(ends.map(({ replicaId, count }) => [replicaId, count]));
   const logs = readSome(reader, reader.left, () => {
     const replicaId = reader.id(idBytes) as ReplicaId;
@@ -206,5 +220,5 @@ function readCheckpoint(
   readSome(reader, reader.left, () => caches.set(reader.id(idBytes) as DocumentId, part()));
   segments.restore(caches.get(segmentsCacheId));
   caches.delete(segmentsCacheId);
-  return { state: state.value, stems, forks };
+  return { state: state.value, ends, stems, forks };
 }

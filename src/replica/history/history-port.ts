@@ -29,7 +29,7 @@ import type { SharedCheckpoint } from './shared-checkpoint.ts';
 /** The log without the calls that add to it. The history decides which batches stay in memory. */
 type LogView = Omit<
   BatchLog,
-  'admit' | 'append' | 'load' | 'resume' | 'release' | 'recheckWaiting' | 'delivered'
+  'admit' | 'append' | 'load' | 'startAt' | 'resume' | 'release' | 'recheckWaiting' | 'delivered'
 > & {
   readonly delivered: Omit<DeliveryOrder, 'push' | 'useStoredIndex' | 'extendToStoredIndex'>;
 };
@@ -82,10 +82,10 @@ export class HistoryPort {
 
   /**
    * Applies what the disk has beyond the checkpoint, whose state is `restored`. False if an access list has
-   * since excluded some batches of that state: the replica must then be thrown away.
+   * since excluded some batches of that state, or a reader's states need earlier ones: the replica must then be thrown away.
    */
   replay(stored: StoredSpace, packed: readonly Batch[], restored?: SpaceState): boolean {
-    const { admission, config, loader, log } = this.#wiring;
+    const { admission, config, delivery, loader, log } = this.#wiring;
     const isFresh = (batch: Batch): boolean => !log.has(batch.id, batch);
     const fresh = packed.filter(isFresh);
     for (const batch of fresh) admission.found(batch);
@@ -101,7 +101,10 @@ export class HistoryPort {
       this.renewCheckpoint();
     }
     loader.replay(stored, counting);
-    return true;
+    return (
+      !delivery.needsReplay &&
+      log.floor === (config.gate?.isAboveFloor === true ? config.gate.floor : undefined)
+    );
   }
 
   /** See `adopt-checkpoint.ts`. */
@@ -167,7 +170,7 @@ export class HistoryPort {
   /** Queues a checkpoint, if one is due. */
   checkpoint(extras: CheckpointExtras, isClosing: boolean): void {
     const { commits, delivery, config } = this.#wiring;
-    if (config.gate?.hasErased(extras.index.logs, this.log) === true) return;
+    if (delivery.needsReplay || config.gate?.hasErased(extras.index.logs, this.log) === true) return;
     commits.snapshots.tick(delivery.documents, config.clock.monotonicMs(), isClosing, state =>
       encodeCheckpoint(state, extras, this.#wiring.log),
     );

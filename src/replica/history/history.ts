@@ -109,5 +109,5 @@ export interface History {
    * Signed batches and packs that hold `batches`. By default it packs only in a compacted space, one that has
    * dropped its inner signatures.
    */
-  itemsOf(batches: readonly Batch[], packs?: boolean): Item[];
+  itemsOf(batches: readonly Batch[], packs?: boolean, isForReaders?: boolean): Item[];
 }

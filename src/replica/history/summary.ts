@@ -5,12 +5,13 @@
  * batches on the disk). But the disk holds a causally closed set, so a hash of its heads identifies it just
  * as well. The tree is built only to find where two sets differ, and for peers that know no other root.
  */
-import { equalBytes, fromHex } from '../../base/bytes.ts';
+import { equalBytes } from '../../base/bytes.ts';
 import { stateHash } from '../../clocks/state-hash.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { hashInSteps } from '../../sync/merkle-nodes.ts';
 import { MerkleTree } from '../../sync/merkle-tree.ts';
 import { rangesOf } from '../../sync/packs/key.ts';
+import { headsRootOf } from '../peers/past.ts';
 import type { HistoryPort } from './history-port.ts';
 import type { DiskSummary } from './history.ts';
 import type { PackDirectory } from './pack-directory.ts';
@@ -109,10 +110,7 @@ export class Summary implements DiskSummary {
       unverifiedFrom()?.size,
     ].join();
     if (this.#cache?.key !== key) {
-      const root = port.config.crypto.hashParts(
-        'peerloom/heads',
-        [...port.writeQueue.heads].sort().map(fromHex),
-      );
+      const root = headsRootOf(port.config.crypto, port.writeQueue.heads);
       this.#cache = { key, clock: this.#signedClock(), heads: this.#digest(root) };
     }
     return this.#cache;

@@ -21,6 +21,7 @@ import { Documents } from '../documents/documents.ts';
 import type { WriteQueue } from '../disk/write-queue.ts';
 import type { Output } from '../output.ts';
 import type { OwnLog } from './own-log.ts';
+import type { PublishedStates } from '../access/floor-states.ts';
 import type { Arrival } from '../access/gate.ts';
 
 /** A pack's thousands of batches would push everything else out of the trace, so only a sample goes in. */
@@ -52,6 +53,8 @@ export class Delivery {
   #documents: Documents;
   /** A log has forked, and the documents still use the old names. */
   #isOutdated = false;
+  /** A reader's new states need batches that memory has dropped, so no checkpoint is good any more. */
+  needsReplay = false;
 
   constructor(context: DeliveryContext) {
     this.#context = context;
@@ -136,6 +139,28 @@ export class Delivery {
       reason => output.refuse(reason, author),
       log.readingOf(batch),
     );
+    this.#adoptStates(batch);
+  }
+
+  /** On a reader: replaces the documents whose states a writer has published (READER4). */
+  #adoptStates(batch: Batch): void {
+    const { config, log, output } = this.#context;
+    if (log.floor === undefined) return;
+    for (const published of config.gate?.statesIn(batch, log) ?? []) {
+      if (published === 'lacking') this.needsReplay = true;
+      else if (published === 'malformed' || !this.#restoreStates(published))
+        output.refuse('states: malformed', batch.replicaId);
+    }
+  }
+  #restoreStates({ states, later }: PublishedStates): boolean {
+    const saved = this.#documents.save();
+    const documents = this.newDocuments();
+    const refusal = documents.restore({
+      texts: new Map([...saved.texts, ...states.texts]),
+      documents: new Map([...saved.documents, ...states.documents]),
+    });
+    if (refusal === undefined) this.replaceDocuments(documents, later);
+    return refusal === undefined;
   }
 
   /** A batch that was read from disk on opening. It causes no effects. */
@@ -143,6 +168,7 @@ export class Delivery {
     this.#context.hybridClock.observe(batch.stamp, this.#context.config.clock.wallMs());
     this.#named(batch);
     if (!this.#isOutdated) this.#replay(this.#documents, batch);
+    this.#adoptStates(batch);
   }
   #replay(documents: Documents, batch: Batch): void {
     const { output, log } = this.#context;

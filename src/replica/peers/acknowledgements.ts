@@ -24,6 +24,7 @@ import type { MerkleTree } from '../../sync/merkle-tree.ts';
 import { coalescedMsMax } from '../disk/write-queue.ts';
 import type { Requests } from './requests.ts';
 import type { AntiEntropy } from './anti-entropy.ts';
+import { headsRootOf, type Past } from './past.ts';
 import type { Link, PeerRecord } from './peers.ts';
 import type { DiskSummary, History } from '../history/history.ts';
 import { foldClock, unfoldClock } from '../../sync/fold-clock.ts';
@@ -48,6 +49,7 @@ export interface AcknowledgementsContext {
   readonly replicaId: ReplicaId;
   readonly crypto: Crypto;
   readonly log: BatchLog;
+  readonly past: Past;
   /** What our disk holds: we acknowledge nothing else. */
   readonly durable: ReadonlyVectorClock;
   readonly peers: ReadonlyMap<ReplicaId, PeerRecord>;
@@ -104,11 +106,18 @@ export class Acknowledgements {
   /** Our durable clock and the root over what it covers, in eight bytes, for a heartbeat. */
   hash(): Uint8Array {
     if (this.#summary !== undefined) return this.#summary.hash();
-    const { crypto, durable, merkleTree } = this.#context;
+    const { crypto, durable, log, merkleTree } = this.#context;
+    if (log.floor !== undefined) return this.#headsHash();
     const root = merkleTree.root.hash();
     if (this.#hash === undefined || !equalBytes(this.#hash.root, root))
       this.#hash = { root, bytes: stateHash(crypto, durable, root) };
     return this.#hash.bytes;
+  }
+
+  /** What a reader announces, whose tree would lack the batches below the floor. */
+  #headsHash(): Uint8Array {
+    const { crypto, durable, heads } = this.#context;
+    return stateHash(crypto, durable, headsRootOf(crypto, heads));
   }
 
   /** `asks`: the peer should send its own clock as well. */
@@ -121,9 +130,10 @@ export class Acknowledgements {
       return;
     }
     const { heads } = this.#context;
+    const count = this.#count + (log.floor?.size ?? 0);
     const yours = (link.peer && this.#clock.get(link.peer)) ?? 0;
     const told = heads.size > headsSentMax || this.#clock !== durable ? [] : [...heads];
-    send(link, lane, { type: 'heads', asks, count: this.#count, yours, root, heads: told });
+    send(link, lane, { type: 'heads', asks, count, yours, root, heads: told });
   }
 
   #sendEntries(link: Link, names: Iterable<ReplicaId>, isRoutine = false): void {
@@ -185,7 +195,8 @@ export class Acknowledgements {
 
   headsCame(link: Link, peer: ReplicaId, message: Extract<SyncMessage, { type: 'heads' }>): void {
     const { antiEntropy, log, replicaId } = this.#context;
-    const { asks, count, yours, root, heads } = message;
+    const { asks, yours, root, heads } = message;
+    const count = Math.max(0, message.count - (log.floor?.size ?? 0));
     if (asks) this.sendClock(link, false, 'control');
     link.clock.counts(count);
     const isSame = antiEntropy.isRoot(root);
@@ -229,8 +240,11 @@ export class Acknowledgements {
 
   /** A heartbeat carried the hash of the peer's durable clock and root. */
   onHash(link: Link, peer: ReplicaId, hash: Uint8Array): void {
-    if (this.#summary?.isHash(hash) ?? equalBytes(hash, this.hash())) this.#agrees(link, peer);
-    else this.#disagrees(link);
+    const isSame =
+      this.#summary?.isHash(hash) ?? equalBytes(hash, link.hasPast ? this.hash() : this.#headsHash());
+    if (isSame) this.#agrees(link, peer);
+    // A reader cannot compute a writer's Merkle root, so it leaves the comparison to the writer.
+    else if (!link.hasPast || this.#context.log.floor === undefined) this.#disagrees(link);
   }
 
   /**

@@ -20,6 +20,8 @@ import type { MerkleTree } from '../../sync/merkle-tree.ts';
 import { answerWalk, beginDifferent, keysOf, shortOf } from '../../sync/merkle-walk.ts';
 import { rootBytes, type SyncMessage } from '../../sync/messages.ts';
 import { requestTimeoutMs } from './requests.ts';
+import { headsRootOf, type Past } from './past.ts';
+import type { Crypto } from '../../base/ports.ts';
 import type { Link } from './peers.ts';
 import type { History } from '../history/history.ts';
 
@@ -41,6 +43,9 @@ const wantedBytesMax = 1024 * 1024;
 export interface AntiEntropyContext {
   readonly replicaId: ReplicaId;
   readonly log: BatchLog;
+  readonly past: Past;
+  readonly heads: ReadonlySet<BatchId>;
+  readonly crypto: Crypto;
   readonly durable: ReadonlyVectorClock;
   /** The ids of what `durable` covers. */
   readonly merkleTree: MerkleTree;
@@ -81,16 +86,20 @@ export class AntiEntropy {
 
   /** The first bytes of our root, which we send with a whole clock. */
   root(): Uint8Array {
-    return (this.#context.history?.()?.summary.root() ?? this.#context.merkleTree.root.hash()).subarray(
-      0,
-      rootBytes,
-    );
+    const { history, log, merkleTree, crypto, heads } = this.#context;
+    const root =
+      history?.()?.summary.root() ?? (log.floor ? headsRootOf(crypto, heads) : merkleTree.root.hash());
+    return root.subarray(0, rootBytes);
   }
   isRoot(root: Uint8Array): boolean {
     return this.#context.history?.()?.summary.isRoot(root) ?? toHex(this.root()) === toHex(root);
   }
-  /** Undefined while the tree of a long log is being built. A later walk finds it ready. */
-  #tree(): MerkleTree | undefined {
+  /**
+   * Undefined while the tree of a long log is being built. A later walk finds it ready. Readers take no part:
+   * their logs have no forks, and a tree would show them the ids from below the floor.
+   */
+  #tree(link: Link): MerkleTree | undefined {
+    if (!this.#context.past.isSharedWith(link)) return undefined;
     const history = this.#context.history?.();
     return history === undefined ? this.#context.merkleTree : history.summary.tree();
   }
@@ -140,7 +149,7 @@ export class AntiEntropy {
     // What we lack has come, and waits for the code that reads packs.
     if (this.#context.isUnpacking?.(link.peer) === true && !this.#context.history?.()) return;
     const walks = this.#walks.get(link) ?? { nextMs: -Infinity, count: 0 };
-    const held = this.#tree();
+    const held = this.#tree(link);
     if (held === undefined || nowMs < walks.nextMs || this.#fetching.has(link)) return;
     this.#walks.set(link, { nextMs: nowMs + backoffMs(walkBackoff, walks.count), count: walks.count + 1 });
     this.#context.sendData(link, { type: 'merkle', items: beginDifferent(held) });
@@ -149,7 +158,7 @@ export class AntiEntropy {
   /** One step of a walk, ours or theirs. */
   step(link: Link, items: readonly MerkleItem[]): void {
     if (items.length === 0) return;
-    const [{ sendData }, held] = [this.#context, this.#tree()];
+    const [{ sendData }, held] = [this.#context, this.#tree(link)];
     if (held === undefined) return;
     const answer = answerWalk(held, items);
     sendData(link, { type: 'merkle', items: answer.items });
@@ -194,7 +203,7 @@ export class AntiEntropy {
    * comes first.
    */
   give(link: Link, keys: readonly Short[]): void {
-    const [{ log }, held] = [this.#context, this.#tree()];
+    const [{ log }, held] = [this.#context, this.#tree(link)];
     if (held === undefined) return;
     const wanted = keysOf(held, keys)
       .flatMap(key => log.logIndexOf(key as BatchId) ?? [])

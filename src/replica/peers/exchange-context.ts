@@ -11,6 +11,7 @@ import type { SyncMessage } from '../../sync/messages.ts';
 import type { Effect, Token } from '../effects.ts';
 import type { LinkTableContext } from './link-table.ts';
 import type { Link } from './peers.ts';
+import type { Past } from './past.ts';
 import type { Presence } from './presence.ts';
 import type { History } from '../history/history.ts';
 
@@ -30,6 +31,7 @@ export interface ExchangeContext {
   /** Packs (compressed runs of batches) from this peer are still being checked. */
   readonly isUnpacking?: (peer: ReplicaId | undefined) => boolean;
   readonly presence: Presence;
+  readonly past: Past;
   nowMs(): number;
   wallMs(): number;
   newToken(): Token;

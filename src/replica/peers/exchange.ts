@@ -13,6 +13,7 @@ import type { ReplicaId } from '../../base/ids.ts';
 import { isGossip } from '../../membership/codec.ts';
 import type { MemberState } from '../../membership/table.ts';
 import type { Lane, LinkId } from '../../net/transport.ts';
+import type { Floor } from '../../sync/access/floor.ts';
 import type { Split } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { decodeBundle, isBundle } from '../../sync/bundle.ts';
@@ -41,6 +42,8 @@ export class Exchange {
   readonly #acknowledgements: Acknowledgements;
   readonly #antiEntropy: AntiEntropy;
   readonly #wallClocks: WallClocks;
+  /** The floor of which linked readers have the records. */
+  #floor: Floor | undefined;
 
   constructor(context: ExchangeContext) {
     this.#context = context;
@@ -48,8 +51,7 @@ export class Exchange {
       ...context,
       sendHello: (link, hello) => this.#send(link, 'data', hello),
       greet: link => {
-        for (const batches of inMessages(context.records().map(({ batch }) => batch.bytes)))
-          this.#send(link, 'data', { type: 'records', batches });
+        this.#sendRecords(link);
         this.#acknowledgements.sendClock(link, true);
         this.presence.sendTo(link);
       },
@@ -64,7 +66,8 @@ export class Exchange {
     this.bundler = new Bundler(() => context.nowMs());
     const shared = { ...context, links, peers, upByPeer };
     const sendData = (link: Link, message: SyncMessage) => this.#send(link, 'data', message);
-    const give = (link: Link, logIndexes: readonly number[], given = (): void => undefined): void => {
+    const give = (link: Link, wanted: readonly number[], given = (): void => undefined): void => {
+      const logIndexes = wanted.filter(logIndex => context.past.mayGive(link, context.log.at(logIndex)));
       const history = context.history?.();
       if (history !== undefined) history.give(link, logIndexes, given);
       else {
@@ -297,6 +300,22 @@ export class Exchange {
     for (const link of this.linkTable.upByPeer.values()) this.#acknowledgements.sendClock(link, true);
   }
 
+  /** A linked reader can verify no batch before it has the floor, so a new one goes ahead of its log. */
+  accessChanged(): void {
+    const { floor } = this.#context.past;
+    if (floor === this.#floor) return;
+    this.#floor = floor;
+    for (const link of this.linkTable.upByPeer.values()) if (!link.hasPast) this.#sendRecords(link);
+  }
+  /** Our log now begins at the floor, so peers' clocks compare differently with it. */
+  floorReached(): void {
+    for (const link of this.linkTable.upByPeer.values()) {
+      if (link.clock.ahead === 0) continue;
+      link.clock.clear();
+      this.#acknowledgements.sendClock(link, true);
+    }
+  }
+
   /** A log was closed. What peers acknowledged of the log that closes it covers the closed one as well. */
   logClosed(): void {
     for (const link of this.linkTable.links.values()) this.#acknowledgements.unfold(link);
@@ -312,8 +331,14 @@ export class Exchange {
     this.#requests.verifiedSome();
   }
 
+  #sendRecords(link: Link): void {
+    for (const batches of inMessages(this.#context.records().map(({ batch }) => batch.bytes)))
+      this.#send(link, 'data', { type: 'records', batches });
+  }
+
   #send(link: Link, lane: Lane, message: SyncMessage, routine?: string): void {
     if (this.#context.isBehind?.() === true && ['batches', 'push', 'end'].includes(message.type)) return;
+    if (message.type === 'push' && !this.#context.past.mayPush(link, message.batch)) return;
     this.#context.emit({
       type: 'send',
       linkId: link.linkId,

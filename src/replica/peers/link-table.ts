@@ -14,6 +14,7 @@ import type { SyncMessage } from '../../sync/messages.ts';
 import type { LinkedPeer } from '../raft-group/config.ts';
 import type { Effect } from '../effects.ts';
 import { dropAfterMs, helloEveryMs, openLink, silentAfterMs, type Link, type PeerRecord } from './peers.ts';
+import type { Past } from './past.ts';
 import type { Presence } from './presence.ts';
 
 const overdueMs = 1.25 * heartbeatEveryMs;
@@ -24,6 +25,7 @@ export interface LinkTableContext {
   readonly replicaId: ReplicaId;
   readonly log: BatchLog;
   readonly presence: Presence;
+  readonly past: Past;
   readonly members: {
     linkUp(peer: ReplicaId, linkId: LinkId): void;
     linkDown(peer: ReplicaId): void;
@@ -149,11 +151,11 @@ export class LinkTable {
   #sendHello(link: Link): void {
     link.helloSentMs = this.#context.nowMs();
     const heard = link.peer !== undefined;
-    const { replicaId } = this.#context;
-    this.#context.sendHello(link, { type: 'hello', replicaId, heard });
+    const { replicaId, past } = this.#context;
+    this.#context.sendHello(link, { type: 'hello', replicaId, heard, proof: past.proof });
   }
 
-  hello(link: Link, { replicaId, heard }: Extract<SyncMessage, { type: 'hello' }>): void {
+  hello(link: Link, { replicaId, heard, proof }: Extract<SyncMessage, { type: 'hello' }>): void {
     if (replicaId === this.#context.replicaId) {
       this.drop(link, 'ourselves');
       return;
@@ -172,6 +174,7 @@ export class LinkTable {
     const older = this.upByPeer.get(replicaId);
     if (older !== undefined && older !== link) this.drop(older, 'replaced');
     link.peer = replicaId;
+    link.hasPast = this.#context.past.isProved(replicaId, proof);
     this.upByPeer.set(replicaId, link);
     const known = this.peers.get(replicaId);
     if (known !== undefined) {

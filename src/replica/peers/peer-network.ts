@@ -12,6 +12,7 @@ import type { Token } from '../effects.ts';
 import { Exchange } from './exchange.ts';
 import type { ExchangeContext } from './exchange-context.ts';
 import type { WriteQueue } from '../disk/write-queue.ts';
+import { Past } from './past.ts';
 import { Presence, type PresenceState } from './presence.ts';
 import { Members } from './members.ts';
 
@@ -69,6 +70,7 @@ export class PeerNetwork {
       ...host,
       members: this.members,
       presence: this.presence,
+      past: new Past(config, log),
       session,
       replicaId,
       crypto,

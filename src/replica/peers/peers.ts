@@ -30,6 +30,8 @@ export interface Link {
   readonly proven: ReplicaId | undefined;
   /** Known once its hello came; only then is the link up. */
   peer: ReplicaId | undefined;
+  /** The peer may have the history from below the floor. False for a reader, and until its hello came. */
+  hasPast: boolean;
   helloSentMs: number;
   heardMs: number;
   /** Silent for longer than chance explains. */
@@ -62,6 +64,7 @@ export function openLink(linkId: LinkId, clock: HeldClock, nowMs: number, proven
     proven,
     openedMs: nowMs,
     peer: undefined,
+    hasPast: false,
     helloSentMs: -Infinity,
     heardMs: nowMs,
     silent: false,

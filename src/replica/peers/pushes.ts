@@ -34,7 +34,9 @@ export class Pushes {
   /** The links that our own batch goes to once the disk has it. */
   pushOf(own: Batch): Push {
     return {
-      linkIds: Array.from(this.#targets().values(), ({ linkId }) => linkId),
+      linkIds: [...this.#targets().values()].flatMap(link =>
+        this.#context.past.mayGive(link, own) ? link.linkId : [],
+      ),
       message: encodeSyncMessage({ type: 'push', batch: own.bytes }),
     };
   }

@@ -11,6 +11,7 @@ import type { LinkId } from '../../net/transport.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { SyncMessage } from '../../sync/messages.ts';
+import type { Past } from './past.ts';
 import type { Link } from './peers.ts';
 import { foldClock } from '../../sync/fold-clock.ts';
 
@@ -37,6 +38,7 @@ const verifyingBytesLow = 512 * 1024;
 
 export interface RequestsContext {
   readonly log: BatchLog;
+  readonly past: Past;
   readonly durable: ReadonlyVectorClock;
   readonly links: ReadonlyMap<LinkId, Link>;
   readonly upByPeer: ReadonlyMap<ReplicaId, Link>;
@@ -75,9 +77,10 @@ export class Requests {
     this.#context = context;
   }
 
-  /** How many batches this peer's clock shows that we lack. */
+  /** How many batches this peer's clock shows that we lack, if it can help with them. */
   lacks(link: Link): number {
-    return this.#context.log.countLacked(link.clock);
+    const lacked = this.#context.log.countLacked(link.clock);
+    return lacked > 0 && this.#context.past.canServe(link) ? lacked : 0;
   }
 
   nextDueMs(): number {
@@ -229,14 +232,14 @@ export class Requests {
   }
 
   #answer(link: Link, first: number, knownOf: (name: ReplicaId) => number): void {
-    const { log } = this.#context;
+    const { log, past } = this.#context;
     const { length } = log.delivered;
     const logIndexes: number[] = [];
-    let at = first;
+    let at = Math.max(first, past.firstFor(link));
     for (let total = 0; at < length && total < answerBytesMax; at++) {
       if (!this.#isDurable(at)) break;
       const batch = log.at(at);
-      if (batch.sequence < knownOf(log.nameAt(at))) continue;
+      if (batch.sequence < knownOf(log.nameAt(at)) || !past.mayGive(link, batch)) continue;
       logIndexes.push(at);
       total += batch.length;
     }

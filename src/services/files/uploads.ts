@@ -29,7 +29,9 @@ export class Uploads {
   want(peer: FilePeer, { id, index, first, count }: Extract<FileMessage, { type: 'want' }>): void {
     const { link } = peer;
     const record = this.#copies.records.get(id);
-    if (!hasPiece(record, index)) {
+    // A deleted file is kept for some weeks, for writers who restore it.
+    const isHidden = peer.device === undefined && this.#context.list.files.get(id)?.deletedMs !== undefined;
+    if (isHidden || !hasPiece(record, index)) {
       this.#lack(peer, id, index);
       return;
     }

@@ -9,6 +9,9 @@ import type { Fetch, Part, Put, Refusal } from './messages.ts';
 /** A file takes a block of the disk, however short it is. */
 const blockBytes = 4096;
 
+/** The part by which a mailbox is bound to its keeper (MAIL30). */
+export const isBinding = ({ isLock, size }: Pick<Part, 'isLock' | 'size'>): boolean => !isLock && size === 0;
+
 /**
  * What each part counts towards the limits. An owner's first part also pays for the room of its access part,
  * which is then free: so nobody can crowd out the access list of a device that has uploaded before.
@@ -16,8 +19,8 @@ const blockBytes = 4096;
 export function* chargesOf<P extends Part>(parts: readonly P[]): Iterable<readonly [P, number]> {
   const owners = new Set<string>();
   for (const part of parts) {
-    const reserved = owners.has(part.owner) ? 0 : mailboxAccessBytesMax;
-    owners.add(part.owner);
+    const reserved = owners.has(part.owner) || isBinding(part) ? 0 : mailboxAccessBytesMax;
+    if (!isBinding(part)) owners.add(part.owner);
     yield [part, reserved + (part.isLock ? 0 : Math.max(blockBytes, part.size))];
   }
 }
@@ -44,17 +47,22 @@ export type Admitted<P> =
 export function admit<P extends Part>(parts: readonly P[], put: Put, id: string, room: Room): Admitted<P> {
   const { owner, isLock } = put;
   const [replaced, seen] = [new Set(put.replaces), new Set(put.seenLocks)];
-  if (parts.some(part => replaced.has(part.id) && part.owner !== owner))
-    return { ok: false, reason: 'not-owner' };
-  if (!isLock && parts.some(part => part.isLock && !seen.has(part.id)))
+  const isByKeeper = isBinding({ isLock, size: put.bytes.length });
+  const isOthers = (part: Part): boolean =>
+    part.owner !== owner && (isByKeeper ? isBinding(part) : replaced.has(part.id));
+  if (parts.some(isOthers)) return { ok: false, reason: 'not-owner' };
+  if (!isLock && !isByKeeper && parts.some(part => part.isLock && !seen.has(part.id)))
     return { ok: false, reason: 'unseen-lock' };
-  const goes = (part: Part): boolean =>
-    part.id !== id && part.owner === owner && (replaced.has(part.id) || (isLock && part.isLock));
+  const isReplaced = (part: Part): boolean =>
+    isByKeeper
+      ? replaced.has(part.id) && !part.isLock
+      : part.owner === owner && (replaced.has(part.id) || (isLock && part.isLock));
+  const goes = (part: Part): boolean => part.id !== id && !isBinding(part) && isReplaced(part);
   const after: Part[] = parts.filter(part => !goes(part));
   if (!parts.some(part => part.id === id)) after.push({ id, owner, isLock, size: put.bytes.length });
   const charge = chargeOf(after);
   const growth = charge - chargeOf(parts);
-  const isReserved = isLock && parts.some(part => part.owner === owner);
+  const isReserved = isLock && parts.some(part => part.owner === owner && !isBinding(part));
   if (!isReserved && after.length > Math.max(parts.length, mailboxPartsMax))
     return { ok: false, reason: 'mailbox-full' };
   if (growth > 0) {

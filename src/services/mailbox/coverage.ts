@@ -54,6 +54,9 @@ interface Range {
   to: number;
 }
 
+/** By clock name: the number of the first batch that belongs in a mailbox. */
+export type FirstIn = (name: ReplicaId) => number;
+
 /** The batches of a log that some runs hold. It is out of date once the log forks. */
 export class Coverage {
   /** How many different batches. */
@@ -62,9 +65,12 @@ export class Coverage {
   /** By clock name: sequence numbers, ascending and with gaps between them. */
   readonly #ranges = new Map<ReplicaId, Range[]>();
 
+  readonly #firstIn: FirstIn | undefined;
+
   /** The log must have the runs. */
-  constructor(log: BatchLog, runs: readonly Run[]) {
+  constructor(log: BatchLog, runs: readonly Run[], firstIn?: FirstIn) {
     this.#log = log;
+    this.#firstIn = firstIn;
     for (const { name, from, to } of runs
       .flatMap(run => this.#byBranch(run))
       .sort((a, b) => a.from - b.from)) {
@@ -77,13 +83,17 @@ export class Coverage {
     }
   }
 
+  #baseOf(name: ReplicaId): number {
+    return Math.max(this.#log.branchNamed(name)?.base ?? 0, this.#firstIn?.(name) ?? 0);
+  }
+
   #byBranch({ replicaId, from, to, last }: Run): (Range & { readonly name: ReplicaId })[] {
     const log = this.#log;
     const tip = log.nameOf({ replicaId, sequence: to - 1, id: last });
     return [tip, ...log.forebearsOf(tip)]
       .map(name => ({
         name,
-        from: Math.max(from, log.branchNamed(name)?.base ?? 0),
+        from: Math.max(from, this.#baseOf(name)),
         to: Math.min(to, log.clock.get(name) ?? 0),
       }))
       .filter(range => range.from < range.to);
@@ -91,7 +101,10 @@ export class Coverage {
 
   /** Whether it has all batches that `clock` counts, of a log that has not forked. */
   covers(clock: ReadonlyVectorClock): boolean {
-    return [...clock].every(([name, to]) => to === 0 || this.#has(name, { from: 0, to }));
+    return [...clock].every(([name, to]) => {
+      const from = this.#baseOf(name);
+      return to <= from || this.#has(name, { from, to });
+    });
   }
   has(run: Run): boolean {
     return this.#byBranch(run).every(range => this.#has(range.name, range));
@@ -110,7 +123,7 @@ export class Coverage {
     return this.#logIndexesOf(
       [...clock].map(([name, count]) => {
         const held = this.#ranges.get(name) ?? [];
-        const starts = [this.#log.branchNamed(name)?.base ?? 0, ...held.map(({ to }) => to)];
+        const starts = [this.#baseOf(name), ...held.map(({ to }) => to)];
         return [name, starts.map((from, at) => ({ from, to: Math.min(count, held[at]?.from ?? count) }))];
       }),
     );

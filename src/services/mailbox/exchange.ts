@@ -10,21 +10,21 @@
  * A **part** is one encrypted upload, of single batches or of packs (compressed runs of them). An **access
  * part** has reserved room, and carries access lists. A **listing** is a part that describes other parts.
  */
-import { equalBytes, toHex } from '../../base/bytes.ts';
+import { equalBytes, toHex, utf8 } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
 import { mailboxPartsMax } from '../../base/limits.ts';
 import { covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { decodeBatch, isPack, isSigned, signedMessage, type Batch } from '../../sync/batch.ts';
 import { Archive } from './archive.ts';
-import { inCausalOrder, runsOf, countIn, joinRuns } from './coverage.ts';
+import { inCausalOrder, runsOf, countIn, joinRuns, type FirstIn } from './coverage.ts';
 import { EarlyStart } from './early-start.ts';
+import { deleteParts } from './emptying.ts';
 import { Inventory, type Unsettled, claimsOf } from './inventory.ts';
 import type { MailboxKeys } from './keys.ts';
 import { type PartKind, type Summary, decodeListing, mayBeListing } from './listing.ts';
 import { partIdOf, type Part } from './messages.ts';
 import { failureOf, isFull, openPart, putPart, type Content, contentOf, runsOfAll } from './parts.ts';
 import { wait, type Log, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
-import { rangesOf } from '../../sync/packs/key.ts';
 import { Uploader, partBytesTarget } from './uploader.ts';
 import { openLabel } from './label.ts';
 
@@ -38,6 +38,8 @@ const absorbedBytesMax = 16 * 1024;
 /** More new batches than this are a part of their own. */
 const absorbingBatchesMax = 128;
 const refusalsMax = 3;
+/** The only item of the access part that says that the mailbox is off. No batch is as short. */
+const offNotice = /* @__PURE__ */ utf8('off');
 /** Merging reads a part's batches, and older ones than this are not in memory. */
 const mergedBatchesMax = 1024;
 
@@ -53,15 +55,23 @@ export class Exchange {
   readonly #earlyStart: EarlyStart;
   /** By part: what a device had when the mailbox refused its upload for lack of room (MAIL13). */
   readonly #overflows = new Map<string, { readonly device: string; readonly clock: ReadonlyVectorClock }>();
+  /** By part: the log up to the change that has switched the mailbox off (MAIL12). */
+  readonly #offNotices = new Map<string, { readonly device: string; readonly clock: ReadonlyVectorClock }>();
   /** After a failure the next upload is as small as it can be: the connection may interrupt large ones. */
   #hasUploadFailed = false;
 
   /** `noted`: the `summaries` of an earlier exchange. The log must have been read from its disk. */
-  constructor(ports: MailboxPorts, log: Log, keys: MailboxKeys, noted: Iterable<[string, Summary]> = []) {
+  constructor(
+    ports: MailboxPorts,
+    log: Log,
+    keys: MailboxKeys,
+    noted: Iterable<[string, Summary]> = [],
+    firstIn?: FirstIn,
+  ) {
     this.#ports = ports;
     this.#log = log;
     this.#keys = keys;
-    this.#inventory = new Inventory(log, toHex(ports.deviceKey), noted);
+    this.#inventory = new Inventory(log, toHex(ports.deviceKey), noted, firstIn);
     this.#uploader = new Uploader(ports, keys, this.#inventory);
     this.#earlyStart = new EarlyStart(ports, keys, this.#inventory);
     this.archive = new Archive(ports, log, keys, this.#inventory, this.#uploader);
@@ -79,6 +89,22 @@ export class Exchange {
   get isIncomplete(): boolean {
     return [...this.#overflows.values()].some(
       ({ device, clock }) => this.#inventory.isWriter(device) && this.#log.lacks(clock) > 0,
+    );
+  }
+  /** The ids of the notices that the mailbox was switched off by a change that this log lacks. */
+  get offNotices(): string[] {
+    // Only writers know the token of a mailbox that hides the past, and a joiner does not know them yet.
+    const counts = (device: string): boolean =>
+      this.#log.gate?.hidesPast === true || this.#inventory.isWriter(device);
+    return [...this.#offNotices].flatMap(([id, { device, clock }]) =>
+      counts(device) && this.#log.lacks(clock) > 0 ? id : [],
+    );
+  }
+  /** The ids of the parts of which the log has everything. Access parts are not among them. */
+  get storedParts(): string[] {
+    const { summaries, unsettled } = this.#inventory;
+    return this.parts.flatMap(({ id, isLock }) =>
+      !isLock && summaries.has(id) && !unsettled.has(id) ? id : [],
     );
   }
   /** The parts that need not be fetched again. Access parts and listings are read anew each time. */
@@ -131,7 +157,8 @@ export class Exchange {
       const reply = yield* wait(this.#ports.request({ type: 'fetch', token, isVisit, wantsBytes, known }));
       if (reply.type !== 'parts') return failureOf(reply);
       inventory.setParts(reply.parts.map(({ bytes: _, ...part }) => part));
-      for (const id of this.#overflows.keys()) if (!inventory.summaries.has(id)) this.#overflows.delete(id);
+      for (const notes of [this.#overflows, this.#offNotices])
+        for (const id of notes.keys()) if (!inventory.summaries.has(id)) notes.delete(id);
       let isProgress = !wantsBytes;
       for (const { bytes, ...part } of reply.parts) {
         if (bytes === undefined || !isUnread(part)) continue;
@@ -166,6 +193,8 @@ export class Exchange {
     const { device, batches, clock } = yield* openPart(this.#ports, this.#keys, owner, bytes);
     const listing = decodeListing(batches[0] ?? new Uint8Array());
     if (isLock && batches.length === 0 && clock !== undefined) this.#overflows.set(id, { device, clock });
+    else if (isLock && clock !== undefined && equalBytes(batches[0] as Uint8Array, offNotice))
+      this.#offNotices.set(id, { device, clock });
     else if (isLock) this.#accessRecords.push(...batches);
     else if (listing.ok) this.#inventory.listings.set(id, listing.value);
     else {
@@ -197,7 +226,8 @@ export class Exchange {
     const before = log.delivered.length;
     const packs = open.flatMap(([, part]) => part.packs.filter(({ isSettled }) => !isSettled));
     // Under an access list, packs count only once the records are known, and those may build on the packs.
-    const records = (packs.length === 0 ? [] : open)
+    // A reader's batches build on the floor, which is a record too.
+    const records = (packs.length === 0 && log.gate?.isAboveFloor !== true ? [] : open)
       .flatMap(([, { batches }]) => batches)
       .filter(batch => batch.body.type !== 'operations' && !log.has(batch.id, batch));
     if (records.length > 0) yield* wait(this.#ports.ingest(records.map(({ bytes }) => bytes)));
@@ -254,48 +284,40 @@ export class Exchange {
 
   // ── Uploading ─────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Uploads what the disk has and the mailbox lacked at the last fetch; with `upTo`, nothing later than that. */
-  *upload(upTo?: ReadonlyVectorClock): Steps<MailboxFailure | undefined> {
+  /** Uploads what the disk has and the mailbox lacked at the last fetch. */
+  *upload(): Steps<MailboxFailure | undefined> {
     const uploader = this.#uploader;
     const lacking = this.#inventory.coverage().gaps(this.#log.durableClock);
-    const chosen = (batches: Batch[]) => (upTo ? batches.filter(batch => isWithin(upTo, batch)) : batches);
     const packs = lacking.length >= (this.#ports.history?.()?.unit ?? Infinity);
     // Packs also include the single batches that they build on, so that a joiner can do without those.
     let failure = packs
-      ? yield* uploader.putAll(
-          this.archive.unpacked(),
-          batches => uploader.itemsOf(chosen(batches), true),
-          'packs',
-        )
-      : yield* this.#putSingles(lacking, chosen);
+      ? yield* uploader.putAll(this.archive.unpacked(), batches => uploader.itemsOf(batches, true), 'packs')
+      : yield* this.#putSingles(lacking);
     this.#hasUploadFailed = failure !== undefined;
     // A first part reserves the room for an access list.
     if (failure === undefined && (yield* uploader.ownParts()).length === 0)
       failure = yield* uploader.put([], []);
-    if (failure === undefined && packs && upTo === undefined) yield* this.archive.list();
+    if (failure === undefined && packs) yield* this.archive.list();
     if (failure === undefined || !isFull(failure)) return failure;
-    if (yield* this.archive.makeRoom()) return yield* this.upload(upTo);
+    if (yield* this.archive.makeRoom()) return yield* this.upload();
     yield* this.#noteOverflow();
     return failure;
   }
 
   /** A few new batches replace this device's small parts, so that a writer leaves few parts behind (MAIL7). */
-  *#putSingles(
-    logIndexes: Uint32Array,
-    chosen: (batches: Batch[]) => Batch[],
-  ): Steps<MailboxFailure | undefined> {
+  *#putSingles(logIndexes: Uint32Array): Steps<MailboxFailure | undefined> {
     const uploader = this.#uploader;
     if (logIndexes.length > 0 && logIndexes.length <= absorbingBatchesMax && !this.#hasUploadFailed) {
       const absorbed = fitting(yield* this.#smallParts('singles'), absorbedBytesMax);
       const earlier = yield* this.#contentsOf(absorbed, false);
-      const added = uploader.itemsOf(chosen(yield* this.#readAll([...logIndexes]))).map(contentOf);
+      const added = uploader.itemsOf(yield* this.#readAll([...logIndexes])).map(contentOf);
       const contents = [...(earlier ?? []), ...added];
       const isSmall =
         sizeOf(contents) <= 3 * absorbedBytesMax && !contents.some(({ bytes }) => isPack(bytes));
       if (earlier !== undefined && added.length > 0 && isSmall)
         return yield* uploader.put(contents, absorbed);
     }
-    return yield* uploader.putAll(logIndexes, batches => uploader.itemsOf(chosen(batches)));
+    return yield* uploader.putAll(logIndexes, batches => uploader.itemsOf(batches));
   }
 
   /** The note is an access part without batches, since a full mailbox still has room for that. */
@@ -310,6 +332,37 @@ export class Exchange {
     // Another tab may have uploaded a real access list in that part.
     if (!(yield* wait(this.#ports.isKeyCurrent()))) return;
     yield* putPart(this.#ports, this.#keys, [], { isLock: true, replaces: [], seenLocks: [] }, clock);
+  }
+
+  /**
+   * Leaves the notice that the mailbox is off, and deletes `storedParts`. The disk must have the whole log. The
+   * notice is an access part, so nobody can fill the mailbox again without having seen it (MAIL4).
+   */
+  *switchOff(): Steps<MailboxFailure | undefined> {
+    const ports = this.#ports;
+    const ids = this.storedParts;
+    if (ids.length === 0) return undefined;
+    // Another tab may have uploaded a real access list in that part.
+    if (!(yield* wait(ports.isKeyCurrent()))) return 'locked';
+    const terms = { isLock: true, replaces: [], seenLocks: [] };
+    const clock = new Map(this.#log.durableClock);
+    const notice = yield* putPart(ports, this.#keys, [{ bytes: offNotice, runs: [] }], terms, clock);
+    // A full mailbox has no room for the notice of a device without parts, until it is emptied.
+    if (typeof notice === 'string' && !isFull(notice)) return notice;
+    let failure = yield* deleteParts(ports, this.#keys, ids);
+    if (failure === 'not-owner') {
+      const own = (yield* this.#uploader.ownParts()).map(({ id }) => id);
+      const again = yield* putPart(
+        ports,
+        this.#keys,
+        [{ bytes: offNotice, runs: [] }],
+        { ...terms, replaces: own },
+        clock,
+      );
+      failure = typeof again === 'string' ? again : undefined;
+    } else if (failure === undefined && typeof notice === 'string')
+      yield* putPart(ports, this.#keys, [{ bytes: offNotice, runs: [] }], terms, clock);
+    return failure ?? (yield* this.fetch(false));
   }
 
   /** Replaces all changes in the mailbox by an empty part. False if that fails, or another device uses it too. */
@@ -365,19 +418,17 @@ export class Exchange {
 
   // ── What the mailbox holds ────────────────────────────────────────────────────────────────────────────────
 
+  /** For a mailbox in which only some batches belong. */
+  lacksNoneOf(clock: ReadonlyVectorClock): boolean {
+    return this.#inventory.coverage().covers(clock);
+  }
+
   /** Whether it holds all batches that `clock` counts. After a fork, it must hold the whole log. */
   holds(clock: ReadonlyVectorClock): boolean {
     if (this.#inventory.batchLog.forked.size > 0)
       return this.#inventory.covered === this.#log.delivered.length;
     return this.#inventory.coverage().covers(clock);
   }
-}
-
-/** An unsigned batch brings its whole pack along, which must hold nothing later either. */
-function isWithin(clock: ReadonlyVectorClock, batch: Batch): boolean {
-  const alone = { replicaId: batch.replicaId, from: batch.sequence, count: 1 };
-  const ranges = batch.pack === undefined || isSigned(batch) ? [alone] : rangesOf(batch.pack.key);
-  return ranges.every(({ replicaId, from, count }) => from + count <= (clock.get(replicaId) ?? 0));
 }
 
 const sizeOf = (items: readonly Content[]): number => items.reduce((sum, { bytes }) => sum + bytes.length, 0);

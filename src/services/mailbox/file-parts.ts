@@ -3,6 +3,7 @@
  * cannot tell which file a part belongs to. The log records that (`src/space/mailbox/mailbox-files.ts`).
  */
 import { utf8 } from '../../base/bytes.ts';
+import { deleteParts } from './emptying.ts';
 import { fileMailboxKeysOf, type MailboxKeys } from './keys.ts';
 import { partIdOf, type Part } from './messages.ts';
 import { failureOf, putBytes } from './parts.ts';
@@ -71,6 +72,21 @@ export class FileParts {
   *withdraw(kept: ReadonlySet<string> = new Set()): Steps<MailboxFailure | undefined> {
     const fetched = yield* this.fetch([]);
     return typeof fetched === 'string' ? fetched : yield* this.prune(kept);
+  }
+
+  /** Deletes everybody's parts that are not `kept`, or our own if this device is not the keeper. */
+  *empty(kept: ReadonlySet<string>): Steps<MailboxFailure | undefined> {
+    const fetched = yield* this.fetch([]);
+    if (typeof fetched === 'string') return fetched;
+    const unused = [...this.listed.keys()].filter(id => !kept.has(id));
+    return (yield* this.deleteListed(unused)) ?? (yield* this.prune(kept));
+  }
+  /** Does nothing if this device is not the keeper. */
+  *deleteListed(ids: readonly string[]): Steps<MailboxFailure | undefined> {
+    const listed = ids.filter(id => this.listed.get(id)?.isLock === false);
+    const failure = listed.length === 0 ? undefined : yield* deleteParts(this.#ports, this.keys, listed);
+    if (failure === undefined) for (const id of listed) this.listed.delete(id);
+    return failure === 'not-owner' ? undefined : failure;
   }
 
   *#put(bytes: Uint8Array, replaces: readonly string[]): Steps<Part | MailboxFailure> {

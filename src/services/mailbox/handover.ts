@@ -1,6 +1,6 @@
 /**
- * Uploads the current access lists to the mailboxes of earlier keys, and withdraws this device's other
- * uploads there (MAIL10). Each key of a space has its own mailbox, so that is where an absent member looks
+ * Uploads the current access lists to the mailboxes of earlier keys, and deletes their other parts (MAIL10,
+ * MAIL30). Each key of a space has its own mailbox, so that is where an absent member looks
  * after a key rotation. Doing that once is not enough: the host may lose a mailbox at any time, and a device
  * that lacks the access list would then fill it again, for a removed member to read.
  *
@@ -9,6 +9,7 @@
  * its mailboxes together.
  */
 import { mailboxAccessBytesMax } from '../../base/limits.ts';
+import { deleteParts } from './emptying.ts';
 import { mailboxKeysOf, type MailboxKeys } from './keys.ts';
 import { failureOf, isFull, openPart, putPart } from './parts.ts';
 import { wait, type Later, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
@@ -31,6 +32,11 @@ export interface EarlierKey {
 export interface Withdrawal {
   /** The parts of attached files that the new mailbox still lacks. */
   readonly keptFiles: ReadonlySet<string>;
+  /**
+   * Reads others' parts of an earlier mailbox, and returns the ids of those that may go. Undefined while the new
+   * mailbox lacks some of what they brought.
+   */
+  secure(keys: MailboxKeys): Later<readonly string[] | undefined>;
 }
 
 /** What a device knows of one earlier mailbox. */
@@ -46,7 +52,7 @@ export interface EarlierMailbox {
    * for files.
    */
   readonly own: 'kept' | 'unchecked' | 'withdrawn';
-  /** It holds changes which only their absent uploaders can withdraw. */
+  /** It holds changes that this device could not read, or has no right to delete. */
   readonly hasLeftovers: boolean;
 }
 
@@ -61,7 +67,8 @@ export interface HandoverPorts extends MailboxPorts {
   };
 }
 
-type Target = EarlierKey & { readonly keys: MailboxKeys };
+/** `isForReaders`: it holds only copies, and its files are those of the writers' mailbox. */
+type Target = EarlierKey & { readonly keys: MailboxKeys; readonly isForReaders?: true };
 
 /** What an access part needs beside its batches, with room for their clocks. */
 const accessOverheadBytes = 4096;
@@ -100,9 +107,15 @@ export class Handover {
       return;
     }
     const { crypto, notes } = this.#ports;
-    const targets = earlier.map(key => ({ ...key, keys: mailboxKeysOf(crypto, key.storageKey) }));
+    const writers = earlier.map(key => ({ ...key, keys: mailboxKeysOf(crypto, key.storageKey) }));
+    const targets = writers.flatMap((target): Target[] => {
+      const keys = target.keys.readers;
+      return keys
+        ? [target, { ...target, keys, isExpected: false, mayHaveRivals: false, isForReaders: true }]
+        : [target];
+    });
     yield* this.#recall(targets, earlier[0].records);
-    const sample = this.#sampleOf(targets, isInDoubt);
+    const sample = this.#sampleOf(writers, isInDoubt);
     const due = targets.filter(target => sample.includes(target) || this.#isDue(target, withdrawal));
     let state: Handover['state'] = 'done';
     for (const target of due) {
@@ -170,7 +183,7 @@ export class Handover {
 
   /** `lost`: it needs an access list, contrary to the notes. */
   *#visit(
-    { keys, records, isExpected, mayHaveRivals }: Target,
+    { keys, records, isExpected, mayHaveRivals, isForReaders }: Target,
     withdrawal: Withdrawal | undefined,
   ): Steps<MailboxFailure | 'lost' | undefined> {
     const ports = this.#ports;
@@ -195,6 +208,7 @@ export class Handover {
     const owner = isNeeded ? (yield* wait(ports.uploadKey(name))).owner : undefined;
     const own = reply.parts.filter(part => part.owner === owner);
     const hasChanges = own.some(({ isLock }) => !isLock);
+    const others = data.flatMap(part => (part.owner === owner ? [] : part.id));
     const hasAccessPart = own.some(({ isLock }) => isLock);
     if (isNeeded && !hasAccessPart && known !== undefined) return 'lost';
     const isLeft = known?.lock === 'left' && hasAccessPart;
@@ -204,12 +218,21 @@ export class Handover {
 
     let held: EarlierMailbox['own'] = hasChanges ? 'kept' : (known?.own ?? 'unchecked');
     if (!isNeeded) held = 'withdrawn';
+    // Others' parts may have come since, and then all is checked again.
+    if (held === 'withdrawn' && others.length > 0 && known?.hasLeftovers !== true) held = 'unchecked';
+    let going: readonly string[] | undefined = [];
     // Files go first: the changes that are left show a later opening that this mailbox is not finished.
     if (withdrawal !== undefined && held !== 'withdrawn') {
+      going = isForReaders || others.length === 0 ? others : yield* wait(withdrawal.secure(keys));
       const files = new FileParts(ports, keys);
-      const failure = yield* files.withdraw(withdrawal.keptFiles);
+      // A change that is not read may name any part.
+      const knowsAll = others.every(id => going?.includes(id));
+      const { keptFiles } = withdrawal;
+      const failure = isForReaders
+        ? undefined
+        : yield* knowsAll ? files.empty(keptFiles) : files.withdraw(keptFiles);
       if (failure !== undefined) return failure;
-      held = [...withdrawal.keptFiles].some(id => files.listed.has(id)) ? 'kept' : 'withdrawn';
+      held = going === undefined || [...keptFiles].some(id => files.listed.has(id)) ? 'kept' : 'withdrawn';
     }
     if (isPutDue) {
       const failure = yield* this.#putAccessRecords(
@@ -219,13 +242,16 @@ export class Handover {
       );
       if (failure !== undefined) return failure;
     }
+    const gone = others.filter(id => going?.includes(id));
+    const refusal = gone.length === 0 ? undefined : yield* deleteParts(ports, keys, gone);
+    if (refusal !== undefined && refusal !== 'not-owner') return refusal;
     const unchanged = isPutDue ? undefined : known;
     this.#known.set(name, {
       digest: unchanged?.digest ?? this.#digest ?? '',
       refreshedMs: unchanged === undefined || isRenewal ? ports.clock.wallMs() : unchanged.refreshedMs,
       lock: needsLatest ? 'left' : 'needless',
       own: held,
-      hasLeftovers: data.some(part => part.owner !== owner),
+      hasLeftovers: held === 'withdrawn' && (refusal !== undefined || gone.length < others.length),
     });
     return undefined;
   }

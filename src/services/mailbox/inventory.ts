@@ -6,7 +6,7 @@
 import { fromHex } from '../../base/bytes.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { countIn, Coverage, isLogged, type Run, type LinkedRun } from './coverage.ts';
+import { countIn, Coverage, isLogged, type FirstIn, type Run, type LinkedRun } from './coverage.ts';
 import { mayBeListing, type Listing, type PartKind, type Summary } from './listing.ts';
 import type { Part } from './messages.ts';
 import type { Log } from './ports.ts';
@@ -39,10 +39,12 @@ export class Inventory {
   /** This device's key, in hex. */
   readonly device: string;
   readonly #log: Log;
+  readonly #firstIn: FirstIn | undefined;
   /** By part, the oldest first: verified labels of parts that no fetch has listed yet. */
   readonly #labels = new Map<string, Summary>();
 
-  constructor(log: Log, device: string, noted: Iterable<[string, Summary]>) {
+  constructor(log: Log, device: string, noted: Iterable<[string, Summary]>, firstIn?: FirstIn) {
+    this.#firstIn = firstIn;
     this.#log = log;
     this.batchLog = log.batchLog;
     this.device = device;
@@ -91,6 +93,7 @@ export class Inventory {
     return new Coverage(
       this.batchLog,
       parts.flatMap(part => this.runsOf(part)),
+      this.#firstIn,
     );
   }
 

@@ -5,6 +5,7 @@
  */
 import { concatBytes, fromHex, toHex, utf8, equalBytes } from '../../base/bytes.ts';
 import type { Crypto } from '../../base/ports.ts';
+import { readersStorageBeside } from '../../base/space-keys.ts';
 
 export interface MailboxKeys {
   /** Sent with every request. It allows fetching and adding, and decrypts nothing. */
@@ -13,17 +14,47 @@ export interface MailboxKeys {
   readonly name: string;
   /** Encrypts the parts, as the storage key encrypts a backup. */
   readonly encryption: Uint8Array;
+  /** The key to which writers bind the mailbox (MAIL30). A reader derives another. */
+  readonly keeperSecret: Uint8Array;
+  /** It derives from a writers' secret, so readers cannot derive `keeperSecret`. */
+  readonly hasOwnReaders: boolean;
+  /** For a mailbox that only writers know: that of their readers. */
+  readonly readers?: MailboxKeys;
 }
 
 export function mailboxKeysOf(crypto: Crypto, storageKey: Uint8Array): MailboxKeys {
   const token = crypto.hmacSha256(storageKey, utf8('peerloom/mailbox-token/v1'));
   const sealing = crypto.hmacSha256(storageKey, utf8('peerloom/mailbox-seal/v1'));
-  return { token, name: mailboxNameOf(crypto, token), encryption: sealing };
+  const readers = readersStorageBeside(crypto, storageKey);
+  const keys = {
+    token,
+    name: mailboxNameOf(crypto, token),
+    encryption: sealing,
+    keeperSecret: crypto.hmacSha256(storageKey, utf8('peerloom/mailbox-keeper/v1')),
+    hasOwnReaders: readers !== undefined,
+  };
+  return readers ? { ...keys, readers: keptBy(keys, crypto, mailboxKeysOf(crypto, readers)) } : keys;
 }
 
-/** Attached files have a mailbox of their own, so that they cannot crowd out changes. */
-export const fileMailboxKeysOf = (crypto: Crypto, { encryption: sealing }: MailboxKeys): MailboxKeys =>
-  mailboxKeysOf(crypto, crypto.hmacSha256(sealing, utf8('peerloom/mailbox-files/v1')));
+/** Each mailbox gets a keeper of its own, so that the host cannot tell by that which belong together. */
+const keptBy = (
+  { keeperSecret, hasOwnReaders }: MailboxKeys,
+  crypto: Crypto,
+  keys: MailboxKeys,
+): MailboxKeys => ({
+  ...keys,
+  keeperSecret: crypto.hmacSha256(keeperSecret, keys.token),
+  hasOwnReaders,
+});
+
+/**
+ * Attached files have a mailbox of their own, so that they cannot crowd out changes. Readers share it: a piece
+ * decrypts only with its file's id.
+ */
+export function fileMailboxKeysOf(crypto: Crypto, keys: MailboxKeys): MailboxKeys {
+  const storageKey = crypto.hmacSha256((keys.readers ?? keys).encryption, utf8('peerloom/mailbox-files/v1'));
+  return keptBy(keys, crypto, mailboxKeysOf(crypto, storageKey));
+}
 
 export function mailboxNameOf(crypto: Pick<Crypto, 'sha256'>, token: Uint8Array): string {
   return toHex(crypto.sha256(token));

@@ -91,6 +91,8 @@ export function* putBytes(
   return reply.type === 'stored' ? { id, owner, isLock: terms.isLock, size: bytes.length } : failureOf(reply);
 }
 
+type ReadingPorts = Pick<MailboxPorts, 'crypto' | 'spaceId' | 'open' | 'verify' | 'request'>;
+
 export interface OpenedPart {
   /** The key of the device that vouches for the part's owner, in hex; empty if none does. */
   readonly device: string;
@@ -102,7 +104,7 @@ export interface OpenedPart {
 
 /** A part that does not decrypt holds nothing. */
 export function* openPart(
-  ports: MailboxPorts,
+  ports: Omit<ReadingPorts, 'request'>,
   keys: MailboxKeys,
   owner: string,
   bytes: Uint8Array,
@@ -118,7 +120,7 @@ export function* openPart(
 
 /** By part id: the items of those of `wanted` that the host gives. `listed`: all parts of the mailbox. */
 export function* fetchParts(
-  ports: MailboxPorts,
+  ports: ReadingPorts,
   keys: MailboxKeys,
   listed: readonly Part[],
   wanted: readonly Part[],

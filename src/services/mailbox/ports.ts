@@ -10,6 +10,7 @@ import type { Backup } from '../../sync/backup.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Numbered } from '../../sync/branches.ts';
 import type { Deliveries } from '../../sync/delivery-order.ts';
+import type { MailboxKeys } from './keys.ts';
 import type { Answer, Refusal, Request } from './messages.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { Item, IngestedPack } from '../../sync/packs/items.ts';
@@ -50,6 +51,8 @@ export interface Log {
   readonly gate:
     | {
         mayWrite(deviceKey: Uint8Array): boolean;
+        readonly isAboveFloor?: boolean;
+        readonly hidesPast?: boolean;
         isRoot?(batch: Batch): boolean;
         isAside?(id: BatchId): boolean;
       }
@@ -86,6 +89,8 @@ export interface MailboxPorts {
   verify(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): Later<boolean>;
   /** Returns the same key for a mailbox's name each time, in all tabs of the device. */
   uploadKey(name: string): Later<UploadKey>;
+  /** The key to which the mailbox is bound, or would be (MAIL30). Undefined if this device lacks it. */
+  keeperOf(keys: MailboxKeys): Later<UploadKey | undefined>;
   encrypt(key: Uint8Array, backup: Backup): Later<Uint8Array>;
   /** Undefined unless the whole file decrypts. */
   open(key: Uint8Array, file: Uint8Array): Later<Backup | undefined>;

@@ -4,7 +4,8 @@ import { runsOf } from '../../services/mailbox/coverage.ts';
 import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
 import { putPart } from '../../services/mailbox/parts.ts';
 import type { MailboxPorts } from '../../services/mailbox/ports.ts';
-import { portsOf, run } from '../../space/mailbox/ports.ts';
+import { portsOf } from '../../space/mailbox/ports.ts';
+import { run } from '../../space/mailbox/run.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { encodeUnsigned, signatureBytes, withSignature, type Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
@@ -35,6 +36,7 @@ export async function forge(
       verify: isSignedBy,
       request: request => host.request(request, forgerName),
       uploadKey: () => ({ owner, sign }),
+      keeperOf: () => undefined,
     }),
     deviceKey: forgerKey,
     signAsDevice: sign,

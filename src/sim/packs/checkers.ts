@@ -68,10 +68,10 @@ export async function checkBackup(
   { name, runtime }: Tab,
   mayBeDamaged: boolean,
 ): Promise<void> {
-  const link = runtime.locks.link('read') ?? runtime.locks.shareLink();
   const { replica: source } = runtime;
   // Until a newcomer is admitted, its batches count for nobody else.
   if (runtime.locks.state.role !== 'writer') return;
+  const link = runtime.locks.shareLink();
   const copy = await copyLog(runtime).catch((error: unknown) => {
     if (source === runtime.replica) throw error;
   });

@@ -6,6 +6,7 @@ import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { spaceIdOf, type SpaceCredentials } from '../../space/access/opening.ts';
+import { readAccessLists } from '../../space/mailbox/access-lists.ts';
 import type { MailboxAdapter } from '../../space/mailbox/ports.ts';
 import * as mover from '../../space/erasure/move.ts';
 import * as locks from '../../space/web/space-access.ts';
@@ -223,6 +224,7 @@ export class VirtualDevice {
     const { host, system } = world;
     return {
       ...fakeEncryption,
+      readAccessLists,
       verify: isSignedBy,
       cipher: (operation, key, bytes) =>
         operation === 'encrypt'

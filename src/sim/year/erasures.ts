@@ -34,14 +34,20 @@ export async function diskOf({ store }: VirtualDevice): Promise<string> {
 export const mailboxesOf = (world: VirtualWorld, uploaders?: readonly VirtualDevice[]): string =>
   decoded(itemsInMailboxes(world, uploaders));
 
+/** Every part of these mailboxes. */
+export const mailboxesNamed = ({ host }: VirtualWorld, names: readonly string[]): string =>
+  decoded(names.flatMap(name => [...(host.folder.get(name)?.parts.values() ?? [])]).flatMap(itemsIn));
+
 export function itemsInMailboxes({ host }: VirtualWorld, uploaders?: readonly VirtualDevice[]): Uint8Array[] {
   const parts = [...host.folder.values()].flatMap(mailbox => [...mailbox.parts.values()]);
   return parts
     .filter(({ part }) => uploaders?.some(({ name }) => host.uploaders.get(part.owner) === name) !== false)
-    .flatMap(({ bytes }) => {
-      const backup = decodeBackup(bytes.subarray(partHeadBytes));
-      return backup.ok ? backup.value.batches : [bytes];
-    });
+    .flatMap(itemsIn);
+}
+
+function itemsIn({ bytes }: { readonly bytes: Uint8Array }): readonly Uint8Array[] {
+  const backup = decodeBackup(bytes.subarray(partHeadBytes));
+  return backup.ok ? backup.value.batches : [bytes];
 }
 
 export function unsay({ page }: VirtualDevice, word: string): void {

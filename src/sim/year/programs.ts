@@ -1,4 +1,5 @@
 /** Programs that use `peerloom/workspace` in virtual time. */
+import type { SpaceOptions } from '../../space/options.ts';
 import { MemoryNetwork } from '../../space/process/memory-network.ts';
 import { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { Space } from '../../space/space.ts';
@@ -14,6 +15,32 @@ export interface Program {
   readonly workspace: Workspace;
 }
 
+export async function openProgram(
+  world: VirtualWorld,
+  device: VirtualDevice,
+  options: SpaceOptions,
+): Promise<Program> {
+  const platform = await device.openPlatform();
+  const openRuntime: Parameters<typeof Space.open>[0] = async runtimeOptions => {
+    const runtime = await SpaceRuntime.open(platform, runtimeOptions);
+    // `Space` imports its services before it starts the runtime.
+    const start = runtime.start.bind(runtime);
+    world.pauseFor(
+      new Promise<void>(resume => {
+        runtime.start = () => {
+          resume();
+          return start();
+        };
+      }),
+    );
+    return runtime;
+  };
+  const space = await Space.open(openRuntime, options, noDirectory);
+  device.runtime = space.internals.runtime;
+  // Merge repair loads its code in real time, so a seed would not repeat.
+  return { space, workspace: await openWorkspace(space, { repair: false }) };
+}
+
 /** All that `open` opens are in one space, and the first decides. */
 export function withPrograms<Result>(
   roundTripMs: number,
@@ -24,25 +51,9 @@ export function withPrograms<Result>(
   let link: string | undefined;
   const open = async (name: string): Promise<Program> => {
     const device = new VirtualDevice(world, name, link);
-    const platform = await device.openPlatform();
-    const openRuntime: Parameters<typeof Space.open>[0] = async options => {
-      const runtime = await SpaceRuntime.open(platform, options);
-      // `Space` imports its services before it starts the runtime.
-      const start = runtime.start.bind(runtime);
-      world.pauseFor(
-        new Promise<void>(resume => {
-          runtime.start = () => {
-            resume();
-            return start();
-          };
-        }),
-      );
-      return runtime;
-    };
-    const space = await Space.open(openRuntime, { store: true }, noDirectory);
-    device.runtime = space.internals.runtime;
-    link ??= space.link;
-    return { space, workspace: await openWorkspace(space) };
+    const program = await openProgram(world, device, { store: true });
+    link ??= program.space.link;
+    return program;
   };
   return world.run(() => story(open, world));
 }

@@ -2,6 +2,8 @@
 import { equalBytes } from '../../base/bytes.ts';
 import { invitationOf } from '../../space/link.ts';
 import { codeBytes, recoveryCodeOf, type RecoveryCode } from '../../space/recovery/code.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { readingSecretOf } from '../../base/space-keys.ts';
 import { must } from '../checker.ts';
 import { ciphers, VirtualDevice } from './device.ts';
 import { Member, wordsOf } from './member.ts';
@@ -136,7 +138,9 @@ export class Rights {
       )
         continue;
       const link = await linkBy(this.#world, code, founder);
-      const opens = link !== undefined && equalBytes(invitationOf(link).secret, invitationOf(current).secret);
+      const opens =
+        link !== undefined &&
+        equalBytes(readingSecretOf(nobleCrypto, invitationOf(link).secret), invitationOf(current).secret);
       must(!opens, 'a removed person’s code has ended', () => `that of ${member.name} has the current key`);
     }
   }

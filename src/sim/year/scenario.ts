@@ -6,6 +6,7 @@ import { Club } from './club.ts';
 import { runPeople } from './people/neighbours.ts';
 import { episodes, planPeople } from './people/plan.ts';
 import { features, pairs, planYear, settingsOf, type YearPlan } from './plan.ts';
+import { planReaders, runReaders } from './readers.ts';
 import { planRules, runRules } from './rules.ts';
 import { inSteps, traced, type Story } from './steps.ts';
 import { violationIn } from './violation.ts';
@@ -64,6 +65,7 @@ const acts: Readonly<Record<string, Pick<AsyncScenario, 'run' | 'shrink'>>> = {
   season: inSteps(planSeason, runSeason),
   potluck: inSteps(planPotluck, runPotluck),
   rules: inSteps(planRules, runRules),
+  readers: inSteps(planReaders, runReaders),
   arrival: { run: traced(planArrival, runArrival) },
 };
 
@@ -120,6 +122,7 @@ export const yearScenario: AsyncScenario = {
       'declinedOffers',
     ),
     ...fromSeeds(20, 'undoChecks', 'takeBackChecks', 'leftSpotChecks', 'clashChecks', 'repairs'),
+    ...fromSeeds(20, 'readerChecks', 'restoredForReaders', 'lateForReaders', 'renewedReaders', 'readerForks'),
     ...fromSeeds(20, 'checkpointStarts', 'falseCheckpoints'),
     ...fromSeeds(500, ...pairs),
   },

@@ -62,7 +62,7 @@ export function accessStateOf(
     removed: replica.removedDevices,
     hasEditLink,
     offer,
-    isInvited: holder.keyring.invited !== undefined && next.offer?.key === undefined,
+    isInvited: holder.keyring.invited !== undefined && next.offer?.isByLink !== true,
     isMoving,
   };
 }
@@ -104,6 +104,7 @@ function accessListInForceOf(gate: Gate, offeredMs: number | undefined): LockInF
     keepsLink: [...links.values()].includes(accessList),
     isSeveral: accessLists.length > 1,
     offeredMs,
+    ...(!gate.hidesPast && { showsHistory: true }),
     ...(gate.generation > 0 && {
       erasure: {
         isNew: accessLists.some(({ batch }) => gate.isErased(batch)),

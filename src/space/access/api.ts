@@ -23,6 +23,8 @@ export interface LockInForce extends LockSigner {
   readonly isSeveral: boolean;
   /** Set if the access list descends from an offer, which each device had to accept: when that was made. */
   readonly offeredMs?: number | undefined;
+  /** A version up to 1.5 made it, so its reading links open the whole history. A key rotation ends that. */
+  readonly showsHistory?: true;
   /** Set once history has been erased. */
   readonly erasure?: {
     /** This access list erased it, and not an earlier one. */
@@ -96,6 +98,8 @@ export interface LockState {
   readonly offer: Offer | undefined;
   /** An offer that was declined here. `canAccept` is false while accepting it would undo a removal. */
   readonly declined?: Offer & { readonly canAccept: boolean };
+  /** The devices whose person has replaced a recovery code. It opens the space until the next key rotation. */
+  readonly replacedCodes?: readonly DeviceId[];
   /** Members ask the admins to remove these devices. */
   readonly reportedLost?: readonly {
     readonly deviceId: DeviceId;

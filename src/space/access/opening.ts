@@ -31,6 +31,7 @@ export function keyringWith(
   // A newcomer has no erased history to leave.
   const isNew = first === undefined && generation > 0 && generation <= generationMax;
   return withLink(
+    nobleCrypto,
     keyring ?? { ...emptyKeyring, ...(isNew && { generation }) },
     keyOf(secret, seed),
     first !== undefined,

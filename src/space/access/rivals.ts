@@ -27,7 +27,7 @@ export function readmits(
   transition: AccessTransition,
 ): boolean {
   // Opening a link is a person's decision to join that side.
-  if (gate === undefined || transition.key !== undefined) return false;
+  if (gate === undefined || transition.isByLink === true) return false;
   if (rootOf(firstOf(transition.line)) === rootIn(bytesIn(keyring.key?.secret ?? ''))) return false;
   const listed = accessOf([], transition.accessLists).writers;
   // A root that leaves out the remover disputes the removal, unless the person has already sided with it (LOCK39).

@@ -6,7 +6,7 @@ import { toHex } from '../../base/bytes.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import { accessListDevicesMax } from '../../base/limits.ts';
 import { newAccessList, writersIn } from '../../replica/access/new-access-list.ts';
-import { rotationRandomBytes, keyHashOf } from '../../sync/access/key-rotation.ts';
+import { rotationRandomBytes, newKeyHashOf } from '../../sync/access/key-rotation.ts';
 import type { PublicKey } from '../../sync/access/records.ts';
 import { within } from '../until.ts';
 import { writeCuts, writeLineage } from './rotation-context.ts';
@@ -57,7 +57,7 @@ export async function signAccessList(
   const terms = termsFor(access, request);
   const signedTerms =
     terms &&
-    (await statements.sign({ type: 'terms', lock: toHex(keyHashOf(ciphers.crypto, chance)), ...terms }));
+    (await statements.sign({ type: 'terms', lock: toHex(newKeyHashOf(ciphers.crypto, chance)), ...terms }));
   // Batches that arrived during that wait may have been dropped from memory.
   if (replica.history !== undefined) ends = await readEnds();
   if (hasMoved()) return 'moving';

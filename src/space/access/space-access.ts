@@ -9,7 +9,7 @@
 import { toBase64Url, toHex } from '../../base/bytes.ts';
 import { isReplaced, type Keyring } from '../../base/keyring.ts';
 import { Listeners } from '../../base/listeners.ts';
-import { generateLinkSeed, encodeLinkFragment } from '../../base/space-keys.ts';
+import { generateLinkSeed, encodeLinkFragment, readingSecretOf } from '../../base/space-keys.ts';
 import type { EarlierKey } from '../../services/mailbox/handover.ts';
 import type { ReplicaDriver, Shown } from '../../replica/replica-driver.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
@@ -83,6 +83,7 @@ export interface AccessHost {
   readonly reopen: () => void;
   /** Fetches what waits in the space's mailbox. */
   readonly catchUp?: () => Promise<unknown> | undefined;
+  readonly readingLinkMade?: () => void;
   /** There is no user to ask: a link that the device was given is followed to any root. */
   readonly trustsLinks?: boolean;
 }
@@ -193,6 +194,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
       offer,
     };
     const reportedLost = reportsIn(this);
+    const replacedCodes = [...new Set(this.codes.exposed().map(({ device }) => deviceOf(device)))];
     const admins = [...this.admins.all.keys()].filter(key => !this.codes.isCode(key)).map(deviceOf);
     const state = {
       ...accessStateOf(replica, this.#holder, this.#next, own),
@@ -201,6 +203,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
         declined: { ...describe(this.#declined), canAccept: this.#canAccept(this.#declined) },
       }),
       ...(reportedLost.length > 0 && { reportedLost }),
+      ...(replacedCodes.length > 0 && { replacedCodes }),
       ...(this.#split && { split: signedOf(this.#split) }),
     };
     if (this.#state === undefined || JSON.stringify(state) !== JSON.stringify(this.#state))
@@ -224,9 +227,15 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     const seedOf = () =>
       this.state.role === 'writer' ? this.#ownSeed() : bytesIn(key.seed ?? this.#keyring.ownSeed ?? '');
     const seed = kind === 'edit' ? seedOf() : undefined;
-    return linkOf(
-      encodeLinkFragment(bytesIn(key.secret), { spaceId: held.spaceId, seed, generation: gate.generation }),
-    );
+    const secret = kind === 'edit' ? bytesIn(key.secret) : readingSecretOf(nobleCrypto, bytesIn(key.secret));
+    if (kind === 'read' && gate.hidesPast && !gate.isReader && !gate.floor && !this.givesReadingLink) {
+      this.#change(keyring => ({ ...keyring, givesReadingLink: true }));
+      this.#host.readingLinkMade?.();
+    }
+    return linkOf(encodeLinkFragment(secret, { spaceId: held.spaceId, seed, generation: gate.generation }));
+  }
+  get givesReadingLink(): boolean {
+    return this.#keyring.givesReadingLink === true;
   }
   #hasEditLink(): boolean {
     const { gate } = this.#host.driver.replica;
@@ -492,9 +501,11 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     const isTrusted =
       next.offer !== undefined &&
       !predatesErasure(driver.replica, next.offer) &&
-      (next.offer.key !== undefined || this.isPaused);
+      (next.offer.isByLink === true || this.isPaused);
     const transition = next.follow ?? (trustsLinks === true && isTrusted ? next.offer : undefined);
+    const { gate, batchLog } = driver.replica;
     if (transition !== undefined) this.#startFollowing(transition);
+    else if (batchLog.floor !== undefined && batchLog.floor !== gate?.floor) this.#startAtNewFloor();
     else {
       this.#storeRecords();
       if (withNews(this.#keyring, news) !== this.#keyring) this.#change(keyring => withNews(keyring, news));
@@ -546,6 +557,16 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     });
   }
 
+  /** A reader's log cannot change where it begins, so it is opened again (READER6). */
+  #startAtNewFloor(): void {
+    const { gate } = this.#host.driver.replica;
+    const withFloor = (keyring = emptyKeyring) => withRecords(keyring, this.#secret, [], gate?.records ?? []);
+    void this.#host.jobs().attempt('moving to a new floor', async () => {
+      // Deferred until after the replica's current step.
+      await Promise.resolve();
+      if (!this.#isMoving) await this.#leave(withFloor);
+    });
+  }
   #startFollowing(transition: AccessTransition): void {
     void this.#host.jobs().attempt('following a lock', () => this.#follow(transition));
   }

@@ -5,29 +5,35 @@
 import { compareOpIds, opKey, type OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { registerKind } from '../../crdt/document/kinds.ts';
+import { mapCode, registerKind } from '../../crdt/document/kinds.ts';
 import { pathOf, type ContainerId, type EditEntry } from '../../crdt/document/messages.ts';
 import { List } from '../../crdt/list/list.ts';
 import type { ListOp } from '../../crdt/list/messages.ts';
+import type { MapOp } from '../../crdt/map/messages.ts';
 import { ClearableMVRegister, ClearableRegister } from '../../crdt/registers/clearable-register.ts';
 import type { MVSetOp } from '../../crdt/registers/messages.ts';
 import { GSet } from '../../crdt/sets/g-set.ts';
-import type { GSetOp, ORSetOp } from '../../crdt/sets/messages.ts';
+import type { GSetOp, ORSetOp, TwoPhaseSetOp } from '../../crdt/sets/messages.ts';
 import { ORSet } from '../../crdt/sets/or-set.ts';
+import { TwoPhaseSet } from '../../crdt/sets/two-phase-set.ts';
 import type { TextOp } from '../../crdt/text/messages.ts';
 import { Text } from '../../crdt/text/text.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
+import { counterpartOf, erasedNameOf } from '../../replica/documents/erased-names.ts';
 import { cellOf } from '../values/cells.ts';
 import { remainingValue } from '../values/slots.ts';
 import { blankYjs } from './blank-yjs.ts';
-import { isSame, isShown } from './contents.ts';
+import { hashOf, isSame, isShown, shownMarksOf } from './contents.ts';
 import { documentChange, textChange, type Change } from './operations.ts';
-import { hashOf, noteHashesOf } from './tidy.ts';
+import { noteHashesOf } from './tidy.ts';
 
 /** A surrogate pair stays one, so that the same operations are valid around it. */
 const blankCharacter = (character: string): string => (character.length === 1 ? ' ' : '\u{e0020}');
+
+/** `listed`: an entry of the catalogue. `space`: the catalogue itself, the first page or the list of files. */
+export type Owner = 'listed' | 'space' | 'program';
 
 /**
  * Blanks the operations of one document id, which names a text and a document. Both have applied every
@@ -38,16 +44,19 @@ export class Blanker {
   readonly #document: Document;
   readonly #yjs: ReadonlyMap<string, Uint8Array>;
   readonly #noteHashes: ReadonlySet<Value> | undefined;
+  /** The keys of the app's own documents are ids, and an absent device's edit may bring one back. */
+  readonly #erasesKeys: boolean;
   readonly #marks = new Map<Text, Set<string>>();
   /** By an addition to an OR-Set: its author's earlier addition of that value, which it has replaced. */
   readonly #replaced = new Map<string, OpId>();
 
   /** `all`: also the changes that need not be carried. */
-  constructor(text: Text, document: Document, all: readonly Change[], isListed: boolean) {
+  constructor(text: Text, document: Document, all: readonly Change[], owner: Owner) {
     this.#text = text;
     this.#document = document;
     this.#yjs = blankYjs(document);
-    this.#noteHashes = isListed ? noteHashesOf(document) : undefined;
+    this.#erasesKeys = owner === 'program';
+    this.#noteHashes = owner === 'listed' ? noteHashesOf(document) : undefined;
     const [last, dead] = [new Map<string, OpId>(), new Set<string>()];
     for (const change of all)
       for (const entry of change.type === 'document' ? change.batch.entries : []) {
@@ -77,13 +86,31 @@ export class Blanker {
         change.ops.map(op => this.#textOp(this.#text, op)),
       );
     const entries = change.batch.entries.map(entry =>
-      entry.type === 'edit' ? { ...entry, ops: this.#ops(entry) } : entry,
+      entry.type === 'edit'
+        ? { ...entry, container: this.#erased(entry.container), ops: this.#ops(entry) }
+        : entry,
     );
     return documentChange(change.carried, { ...change.batch, entries });
   }
 
   #find({ parent, key, kind }: ContainerId): Container | undefined {
-    return parent === undefined ? this.#document.containers : this.#find(parent)?.child(key, kind);
+    const found = parent === undefined ? this.#document.containers : this.#find(parent)?.child(key, kind);
+    return found?.edited === true || parent === undefined
+      ? found
+      : counterpartOf(this.#document, { parent, key, kind });
+  }
+
+  #erased(id: ContainerId): ContainerId {
+    const { parent, key, kind } = this.#find(id)?.id ?? id;
+    return parent === undefined ? id : { parent: this.#erased(parent), key: this.#keyIn(parent, key), kind };
+  }
+  #keyIn(map: ContainerId, key: string): string {
+    const stays =
+      !this.#erasesKeys ||
+      this.#find(map)
+        ?.under(key)
+        .some(({ present }) => present) === true;
+    return stays ? key : erasedNameOf(key);
   }
   #leafOf(id: ContainerId): unknown {
     return this.#find(id)?.leaf(this.#document.context);
@@ -101,6 +128,15 @@ export class Blanker {
 
   #ops({ container, ops }: EditEntry): EditEntry['ops'] {
     const leaf = this.#leafOf(container);
+    if (container.kind === mapCode)
+      return (ops as readonly MapOp[]).map(op => ({ ...op, key: this.#keyIn(container, op.key) }));
+    if (leaf instanceof TwoPhaseSet)
+      return (ops as readonly TwoPhaseSetOp[]).map(op =>
+        leaf.has(op.value) ? op : { ...op, value: erasedNameOf(op.value) },
+      );
+    // Deleting its key cannot empty it.
+    if (leaf instanceof GSet && this.#erasesKeys && this.#find(container)?.present === false)
+      return (ops as readonly GSetOp[]).map(op => ({ ...op, value: null }));
     if (leaf instanceof Text) return (ops as readonly TextOp[]).map(op => this.#textOp(leaf, op));
     if (leaf instanceof List) return (ops as readonly ListOp[]).map(op => this.#listOp(leaf, op));
     if (leaf instanceof ORSet) return (ops as readonly ORSetOp[]).map(op => this.#setOp(leaf, op));
@@ -136,8 +172,7 @@ export class Blanker {
       return { ...op, text: op.text.replace(/./gsu, blank) };
     }
     if (op.type !== 'mark' || typeof op.value === 'boolean') return op;
-    const shown =
-      this.#marks.get(text) ?? new Set(text.spans().flatMap(({ marks }) => [...marks].map(valueKey)));
+    const shown = this.#marks.get(text) ?? shownMarksOf(text);
     this.#marks.set(text, shown);
     return shown.has(valueKey([op.name, op.value])) ? op : { ...op, value: null };
   }

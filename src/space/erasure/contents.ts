@@ -1,6 +1,8 @@
 /** Reads the current contents of documents, to check that an erasure preserves them. */
+import { toHex, utf8 } from '../../base/bytes.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import type { OpId } from '../../crdt/context.ts';
+import { opKey, type OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
@@ -13,6 +15,10 @@ import { valueKey, type Value } from '../../crdt/value.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import { remainingValue } from '../values/slots.ts';
 
+export const hashOf = (text: string): string => toHex(nobleCrypto.sha256(utf8(text)).subarray(0, 8));
+export const noteIdOf = (id: DocumentId, node: OpId): DocumentId =>
+  (id.slice(0, 16) + hashOf(opKey(node))) as DocumentId;
+
 export const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && valueKey(a) === valueKey(b));
 
@@ -21,6 +27,10 @@ export function isShown({ tree }: Text, { replicaId, counter }: OpId): boolean |
   const run = tree.agents.find(replicaId, counter);
   return run < 0 ? undefined : tree.runs.visible[run] !== 0;
 }
+
+/** The `valueKey` of the name and value of each mark that shows. */
+export const shownMarksOf = (text: Text): Set<string> =>
+  new Set(text.spans().flatMap(({ marks }) => [...marks].map(valueKey)));
 
 /** The top-level trees, which is where the app has them. */
 export const treesOf = (document: Document): [name: string, tree: DocumentTree][] =>
@@ -48,3 +58,11 @@ export function contentsOf(documents: Pick<Documents, 'document' | 'text'>, id: 
     value instanceof Uint8Array ? value.length : value,
   );
 }
+
+export const idsIn = (documents: Pick<Documents, 'textIds' | 'documentIds'>): DocumentId[] => [
+  ...new Set([...documents.textIds(), ...documents.documentIds()]),
+];
+
+/** The ids of pictures that a document may show. A file's id gives two of them. */
+export const mentionsIn = (documents: Pick<Documents, 'document' | 'text'>, id: DocumentId): string[] =>
+  contentsOf(documents, id).match(/[0-9a-f]{32}/g) ?? [];

@@ -4,7 +4,14 @@
  * carrier of the device that signed the erasure. It does no I/O.
  */
 import { equalBytes } from '../../base/bytes.ts';
-import { catalogueIdOf, deviceIdOf, type DocumentId, type ReplicaId, type SpaceId } from '../../base/ids.ts';
+import {
+  catalogueIdOf,
+  deviceIdOf,
+  firstPageIdOf,
+  type DocumentId,
+  type ReplicaId,
+  type SpaceId,
+} from '../../base/ids.ts';
 import { compareHybridTime, HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { Documents } from '../../replica/documents/documents.ts';
@@ -13,7 +20,8 @@ import type { Batch, Operations } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { generationOf } from '../../sync/generation.ts';
 import type { Carried } from '../../sync/access/carried.ts';
-import { Blanker } from './blank.ts';
+import { fileListIdOf } from '../files/list-id.ts';
+import { Blanker, type Owner } from './blank.ts';
 import { contentsOf } from './contents.ts';
 import { deleteCopies } from './copies.ts';
 import type { Digest } from './digest.ts';
@@ -152,6 +160,14 @@ export class Conversion {
     return accepted;
   }
 
+  #ownerOf(id: DocumentId, catalogueId: DocumentId): Owner {
+    const { spaceId } = this.#context;
+    if (this.merged.document(catalogueId).map('documents').has(id)) return 'listed';
+    return [catalogueId, firstPageIdOf(nobleCrypto, spaceId), fileListIdOf(spaceId)].includes(id)
+      ? 'space'
+      : 'program';
+  }
+
   *#blank(
     current: Map<DocumentId, Change[]>,
     lacking: Map<DocumentId, Change[]>,
@@ -162,8 +178,13 @@ export class Conversion {
       this.deletions.flatMap(body => ownChangesIn(body, this.#context.replicaId, merged)),
     );
     for (const [id, changes] of lacking) {
-      const [known = [], isListed] = [current.get(id), merged.document(catalogueId).map('documents').has(id)];
-      const blanker = new Blanker(merged.text(id), merged.document(id), [...known, ...changes], isListed);
+      const known = current.get(id) ?? [];
+      const blanker = new Blanker(
+        merged.text(id),
+        merged.document(id),
+        [...known, ...changes],
+        this.#ownerOf(id, catalogueId),
+      );
       const blanked: Change[] = [];
       for (const change of joined(changes)) {
         blanked.push(blanker.blank(change));

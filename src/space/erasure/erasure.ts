@@ -151,7 +151,8 @@ export class Erasure {
   #moveIfPossible(gate: Gate, bases: readonly Batch[]): void {
     // A reader could not carry what it wrote as a writer.
     const wouldLose = gate.isReader && gate.ownAside().some(({ body }) => body.type === 'operations');
-    if ((bases.length > 0 || gate.owesBase) && !wouldLose && this.#runtime.driver.failure === undefined)
+    const hasBase = bases.length > 0 || this.#runtime.replica.batchLog.floor !== undefined;
+    if ((hasBase || gate.owesBase) && !wouldLose && this.#runtime.driver.failure === undefined)
       this.#runtime.reopen('history-erased');
   }
 

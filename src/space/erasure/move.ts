@@ -32,6 +32,7 @@ import { rangesOf } from '../../sync/packs/key.ts';
 import { fileListIdOf } from '../files/list-id.ts';
 import { inSlices } from '../runtime/in-slices.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { carriedRecords, inGroups, latestNames } from './carried-records.ts';
 import { Conversion } from './conversion.ts';
 import { type Digest, readDigest } from './digest.ts';
 import { isDamaged, keyOf, readLog, replacePacks, type DiskLog } from './disk-log.ts';
@@ -39,11 +40,10 @@ import { changesIn } from './operations.ts';
 import { erasedFile, tidy } from './tidy.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 
-/** It loads with this module. */
+/** These load with this module. */
+export { Publisher } from '../readers/publisher.ts';
 export { repairStranded } from './stranded.ts';
 
-/** Sections are gathered up to this size. One alone may be larger, as it was in its old batch. */
-const bodyBytesTarget = 128 * 1024;
 /** In the catalogue, by device: its latest request to erase. */
 const requestsMap = 'erasures';
 
@@ -149,7 +149,12 @@ export function prepare({ documents: sessions, replica, spaceId }: SpaceRuntime,
 
 /** Resolves with the ids of what it has read. If it rejects, the old log is as it was. */
 export async function move(runtime: SpaceRuntime, progress: Progress): Promise<ReadonlySet<BatchId>> {
-  const { driver, keys, platform, spaceId } = runtime;
+  const { keys, platform, spaceId } = runtime;
+  if (runtime.replica.gate?.isAboveFloor === true) {
+    // A reader's documents begin anew at the floor, so it has nothing to carry.
+    await store(runtime, transactionOf(await readLog(platform, keys), runtime.replica.gate, []));
+    return new Set();
+  }
   const { disk, conversion, writer } = await convertDisk(
     runtime,
     runtime.replica.gate?.generation ?? 0,
@@ -217,13 +222,15 @@ export async function move(runtime: SpaceRuntime, progress: Progress): Promise<R
   }
 
   await deleteErasedFiles(runtime, merged);
+  await store(runtime, transactionOf(disk, gate, carrier));
+  return new Set(disk.all.map(({ id }) => id));
+}
+
+async function store({ driver }: SpaceRuntime, transaction: StoreTransaction): Promise<void> {
   if (driver.isClosed) throw new TransientFailure('the space is closed');
-  const result = await new Promise<CommitResult>(resolve =>
-    driver.store(transactionOf(disk, gate, carrier), resolve),
-  );
+  const result = await new Promise<CommitResult>(resolve => driver.store(transaction, resolve));
   if (!result.ok)
     throw new TransientFailure(`the disk refuses the move: ${result.reason}`, { cause: result.cause });
-  return new Set(disk.all.map(({ id }) => id));
 }
 
 function wasCompacted(
@@ -244,38 +251,17 @@ function wasCompacted(
 
 /** The access lists and the latest names that the new generation lacks. */
 function recordsOf(gate: Gate, counting: readonly Batch[]): RecordBody[] {
-  const latest = new Map<string, Batch>();
-  for (const batch of counting.flatMap(one => [one, ...gate.namesIn(one)])) {
-    if (batch.body.type !== 'record' || batch.body.kind !== recordKinds.name) continue;
-    const device = String(gate.keyOf(batch.replicaId));
-    if (batch.stamp.wallMs >= (latest.get(device)?.stamp.wallMs ?? 0)) latest.set(device, batch);
-  }
   const known = counting.flatMap(batch => (gate.isErased(batch) ? [] : (decodeList('carried', batch) ?? [])));
-  const lacking = [
-    ...gate.records.flatMap(({ type, batch }) => (type === 'lock' ? batch : [])),
-    ...latest.values(),
-  ]
-    .filter(batch => gate.isErased(batch) && !known.some(bytes => equalBytes(bytes, batch.bytes)))
-    .map(({ bytes }) => bytes);
-  return inGroups(lacking, ({ length }) => length).map(some => encodeList('carried', some));
-}
-
-function inGroups<Item>(items: readonly Item[], sizeOf: (item: Item) => number): [Item, ...Item[]][] {
-  const groups: [Item, ...Item[]][] = [];
-  let left = 0;
-  for (const item of items) {
-    if (sizeOf(item) <= left) groups.at(-1)?.push(item);
-    else {
-      groups.push([item]);
-      left = bodyBytesTarget;
-    }
-    left -= sizeOf(item);
-  }
-  return groups;
+  const accessLists = gate.records.flatMap(({ type, batch }) => (type === 'lock' ? batch : []));
+  return carriedRecords(
+    [...accessLists, ...latestNames(gate, counting)].filter(
+      batch => gate.isErased(batch) && !known.some(bytes => equalBytes(bytes, batch.bytes)),
+    ),
+  );
 }
 
 function transactionOf(
-  { stored, packs, skipped, loose, all }: Disk,
+  { stored, packs, skipped, loose, all }: DiskLog,
   gate: Gate,
   carrier: readonly Batch[],
 ): StoreTransaction {

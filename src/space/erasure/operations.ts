@@ -7,7 +7,14 @@ import { countersOf, mergeOps } from '../../crdt/text/op-log.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
-import { documentSection, textSection, type Batch, type Operations, type Section } from '../../sync/batch.ts';
+import {
+  documentSection,
+  statesSection,
+  textSection,
+  type Batch,
+  type Operations,
+  type Section,
+} from '../../sync/batch.ts';
 import { carriedBy, carriedSection, type Carried } from '../../sync/access/carried.ts';
 import type { Reading } from '../../sync/pasts.ts';
 
@@ -45,6 +52,8 @@ function decodeChange(
     const ops = reading ? documentEngine.renamedText(read.value, reading) : read.value;
     return ops && textChange(carried, ops);
   }
+  // Readers' states only repeat what the operations hold.
+  if (kind === statesSection) return undefined;
   if (kind !== documentSection) return { type: 'unknown', carried, end: Infinity };
   const read = documentEngine.read(operations, author);
   if (!read.ok || counters !== 0) return undefined;

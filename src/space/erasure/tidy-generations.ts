@@ -4,6 +4,7 @@ import type { Container } from '../../crdt/document/container.ts';
 import { FixedBinding } from '../../crdt/document/handles/handle.ts';
 import { DocumentMap } from '../../crdt/document/handles/map.ts';
 import { mapCode, registerKind } from '../../crdt/document/kinds.ts';
+import { isErasedName } from '../../replica/documents/erased-names.ts';
 import { cellOf, writeCell } from '../values/cells.ts';
 import { erasedKeysKey, hashOfKey, keyOf, kindsUnder, slotOf } from '../values/slots.ts';
 import type { Editor } from './tidy.ts';
@@ -20,6 +21,8 @@ export function tidyGenerations(editor: Editor, id: DocumentId, container: Conta
   const map = new DocumentMap(new FixedBinding(document, container));
   for (const storedKey of map.keys()) {
     const key = keyOf(storedKey);
+    // An absent device has written into what an earlier erasure had removed.
+    if (isErasedName(storedKey)) editor.transact(id, () => void map.delete(storedKey));
     if (key === undefined) continue;
     const slot = slotOf({ container, fields: undefined }, key);
     const inner = container.child(storedKey, mapCode);

@@ -2,7 +2,7 @@
  * Deletes old content that documents still hold as values: the trash, quotes, earlier titles (ERASE2). These are
  * ordinary edits, so every device agrees on what is deleted. docs/protocols/app-documents.md has the paths.
  */
-import { toHex, utf8 } from '../../base/bytes.ts';
+import { toHex } from '../../base/bytes.ts';
 import { catalogueIdOf, firstPageIdOf, isId, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import { knownKinds } from '../../base/document-kinds.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
@@ -19,7 +19,8 @@ import { nobleCrypto } from '../../base/crypto.ts';
 import { fileListIdOf } from '../files/list-id.ts';
 import { cellOf, writeCell } from '../values/cells.ts';
 import { storedKeyOf } from '../values/slots.ts';
-import { contentsOf, isSame, treesOf } from './contents.ts';
+import { hashOf, idsIn, isSame, mentionsIn, noteIdOf, treesOf } from './contents.ts';
+import { filesOfTrash } from './files-of-trash.ts';
 import { tidyCollections } from './tidy-collections.ts';
 import { emptyMap, tidyGenerations } from './tidy-generations.ts';
 import { tidyGuests } from './tidy-guests.ts';
@@ -27,13 +28,11 @@ import { tidyGuests } from './tidy-guests.ts';
 /** `lock`: the kind of `noticeEntryIds`. The first page has no stored kind. */
 const erasableKinds: readonly unknown[] = [...knownKinds, 'lock', undefined];
 /** Without these, a card that has moved to another board could be there twice, and a seat be used again. */
-const keptInTrash = new Set(['movedTo', 'wasMoved', 'isPool', 'pool', 'seat']);
+export const keptInTrash = new Set(['movedTo', 'wasMoved', 'isPool', 'pool', 'seat']);
+/** The maps of a document that hold only earlier titles and names of versions. */
+export const earlierTitleMaps = ['versions', 'agreed', 'renamed'];
 /** In place of the time of a file's deletion. */
 export const erasedFile = 0;
-
-export const hashOf = (text: string): string => toHex(nobleCrypto.sha256(utf8(text)).subarray(0, 8));
-export const noteIdOf = (id: DocumentId, node: OpId): DocumentId =>
-  (id.slice(0, 16) + hashOf(opKey(node))) as DocumentId;
 
 export const noteHashesOf = (document: Document): Set<Value> =>
   new Set(
@@ -58,6 +57,8 @@ export function tidy(editor: Editor, spaceId: SpaceId): void {
   const { documents } = editor;
   const catalogueId = catalogueIdOf(nobleCrypto, spaceId);
   const entries = documents.document(catalogueId).map('documents');
+  for (const file of filesOfTrash(documents, spaceId))
+    editor.transact(fileListIdOf(spaceId), list => void list.map('deleted').set(file, erasedFile));
   for (const id of new Set([
     firstPageIdOf(nobleCrypto, spaceId),
     ...(entries.keys().filter(isId) as DocumentId[]),
@@ -72,8 +73,7 @@ export function tidy(editor: Editor, spaceId: SpaceId): void {
     } else {
       tidyNodes(editor, id);
       tidyThreads(editor, id);
-      for (const key of ['versions', 'agreed', 'renamed'])
-        emptyMap(editor, id, documents.document(id).map(key));
+      for (const key of earlierTitleMaps) emptyMap(editor, id, documents.document(id).map(key));
     }
   }
   emptyMap(editor, catalogueId, documents.document(catalogueId).map('review'));
@@ -113,11 +113,18 @@ function tidyNodes(editor: Editor, id: DocumentId): void {
 
 type ValueEditor = Omit<Editor, 'clearText'>;
 
-export function tidyNote(editor: ValueEditor, id: DocumentId, tree: DocumentTree, node: OpId): void {
+type Source = Editor['documents'];
+
+/** Whether the node's copy of its note was merged into the note's text, which has lost some of it since. */
+export function hasOutdatedNote(documents: Source, id: DocumentId, tree: DocumentTree, node: OpId): boolean {
   const copy = tree.get(node, 'note');
-  const facts = editor.documents.document(id).map('notes').gSet(opKey(node));
-  if (typeof copy !== 'string' || !facts.has(hashOf(copy))) return;
-  if (editor.documents.contentsOf(noteIdOf(id, node))?.includes(copy) === false)
+  const facts = documents.document(id).map('notes').gSet(opKey(node));
+  if (typeof copy !== 'string' || !facts.has(hashOf(copy))) return false;
+  return documents.contentsOf(noteIdOf(id, node))?.includes(copy) === false;
+}
+
+export function tidyNote(editor: ValueEditor, id: DocumentId, tree: DocumentTree, node: OpId): void {
+  if (hasOutdatedNote(editor.documents, id, tree, node))
     editor.transact(id, () => void tree.set(node, 'note', ''));
 }
 
@@ -125,15 +132,21 @@ function tidyThreads(editor: Editor, id: DocumentId): void {
   for (const key of editor.documents.document(id).map('comments').keys()) tidyThread(editor, id, key);
 }
 
-/** A thread quotes its text, and what stood around it. */
-export function tidyThread(editor: ValueEditor, id: DocumentId, key: string): void {
-  const text = editor.documents.contentsOf(id) ?? '';
+/** A thread quotes its text, and what stood around it. Returns the fields that the text no longer has. */
+export function outdatedQuotesOf(documents: Source, id: DocumentId, key: string): string[] {
+  const text = documents.contentsOf(id) ?? '';
+  const thread = documents.document(id).map('comments').map(key);
   const isGone = (value: unknown): boolean => typeof value === 'string' && !text.includes(value);
+  const isOutdated = (field: string): boolean =>
+    (field === 'quote' && thread.list('words').length === 0) ||
+    [thread.get(field) as unknown].flat().some(isGone);
+  return ['quote', 'context'].filter(isOutdated);
+}
+
+export function tidyThread(editor: ValueEditor, id: DocumentId, key: string): void {
+  const fields = outdatedQuotesOf(editor.documents, id, key);
   editor.transact(id, document => {
-    const thread = document.map('comments').map(key);
-    if (thread.list('words').length === 0) thread.delete('quote');
-    for (const field of ['quote', 'context'])
-      if ([thread.get(field) as unknown].flat().some(isGone)) thread.delete(field);
+    for (const field of fields) document.map('comments').map(key).delete(field);
   });
 }
 
@@ -187,13 +200,18 @@ function tidyValues(editor: Editor, id: DocumentId, container: Container): void 
 }
 
 /** A picture is a document that is named by its hash (ADR 20). */
+export function isPicture(documents: Source, id: DocumentId): boolean {
+  const bytes = documents.document(id).root.get('bytes');
+  return (
+    bytes instanceof Uint8Array && toHex(nobleCrypto.hashParts('peerloom image', [bytes])).startsWith(id)
+  );
+}
+
 function tidyPictures(editor: Editor): void {
   const { documents } = editor;
-  const ids = [...new Set([...documents.textIds(), ...documents.documentIds()])];
-  const used = new Set(ids.flatMap(id => contentsOf(documents, id).match(/[0-9a-f]{32}/g) ?? []));
-  for (const id of ids.filter(one => !used.has(one))) {
-    const bytes = documents.document(id).root.get('bytes');
-    if (bytes instanceof Uint8Array && toHex(nobleCrypto.hashParts('peerloom image', [bytes])).startsWith(id))
+  const ids = idsIn(documents);
+  const used = new Set(ids.flatMap(id => mentionsIn(documents, id)));
+  for (const id of ids)
+    if (!used.has(id) && isPicture(documents, id))
       editor.transact(id, ({ root }) => void root.delete('bytes'));
-  }
 }

@@ -7,10 +7,10 @@ import { packBatchesMax } from '../../base/limits.ts';
 import { checkpointMessage } from '../../replica/history/history.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { certificateHolds } from '../../sync/certificate.ts';
-import { decodePack, encodePack, proofsIn, runsIn } from '../../sync/packs/pack.ts';
+import { decodePack, encodePack, proofsIn } from '../../sync/packs/pack.ts';
 import { within } from '../until.ts';
 import type { Context } from './context.ts';
-import type { IngestedPack } from '../../sync/packs/items.ts';
+import { suffixesFrom, type IngestedPack } from '../../sync/packs/items.ts';
 
 /**
  * A certificate (a log's first batch, with its device's key) that came just before a pack may still be
@@ -67,6 +67,8 @@ async function ingest(context: Context, bytes: Uint8Array, from: ReplicaId): Pro
   const keyOf = ({ replicaId }: Batch) =>
     certified.get(replicaId) ?? devices.keyOf(replicaId) ?? gate?.keyOf(replicaId);
   const proofs = proofsIn(all);
+  // Records prove themselves. They say who may write, and a floor has the keys of a reader's logs.
+  port.ingestRecords(proofs.flatMap(proof => (proof.body.type === 'record' ? [proof.bytes] : [])));
   await within(platform, certificateWithinMs, driver, () => inbox.isIdle || proofs.every(keyOf));
   // A log without a certificate may be that of a removed device. The rest is good without it.
   const checked = proofs.filter(keyOf);
@@ -84,21 +86,10 @@ async function ingest(context: Context, bytes: Uint8Array, from: ReplicaId): Pro
   const batches = suffixesFrom(all, isNew);
   // What is stored is trusted at the next opening, so it must hold nothing unproven.
   const pack = batches.length > 0 && batches.length < all.length ? encodePack(crypto, batches) : undefined;
-  // As for any file: who may write is known before their batches are judged.
-  port.ingestRecords(checked.flatMap(proof => (proof.body.type === 'record' ? [proof.bytes] : [])));
   for (const batch of batches) {
     if (pack !== undefined) batch.pack = pack;
     if (isLost(batch)) port.rewrite(batch);
     else port.admit(batch, from);
   }
   return { proven: all.filter(({ replicaId }) => proven.has(replicaId)), count: all.length };
-}
-
-/** Each run from its first wanted batch on. The rest of the run is that batch's proof. */
-function suffixesFrom(batches: readonly Batch[], isWanted: (batch: Batch) => boolean): readonly Batch[] {
-  if (batches.every(isWanted)) return batches;
-  const kept = new Set(
-    runsIn(batches).flatMap(run => (run.some(isWanted) ? run.slice(run.findIndex(isWanted)) : [])),
-  );
-  return batches.filter(batch => kept.has(batch));
 }

@@ -127,7 +127,7 @@ export class LongHistory implements History {
         this.unverified !== undefined ||
         this.index.loadedFrom > 0 ||
         port.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
-      needsMerkleRoot: () => this.summary.count < this.unit,
+      needsMerkleRoot: () => this.summary.count < this.unit && port.log.floor === undefined,
     });
     port.attach(this, this.index);
   }
@@ -446,8 +446,8 @@ export class LongHistory implements History {
     this.#jobs?.signatures.message(link, bytes);
   }
 
-  itemsOf(batches: readonly Batch[], packs = this.isCompacted): Item[] {
-    return itemsOf(this.port.config.crypto, batches, packs ? exportedPackMin : Infinity);
+  itemsOf(batches: readonly Batch[], packs = this.isCompacted, isForReaders = false): Item[] {
+    return itemsOf(this.port.config.crypto, batches, packs ? exportedPackMin : Infinity, isForReaders);
   }
   /** For a mailbox, which must know what each pack has proved to hold. */
   ingestPack(bytes: Uint8Array): Promise<IngestedPack | undefined> {
@@ -461,6 +461,7 @@ export class LongHistory implements History {
     const { records, port } = this;
     const access = port.config.gate?.access;
     if (this.#jobs === undefined) return false;
+    if (port.log.floor?.fields.isCompacted === true) return true;
     if (this.#compaction?.records !== records.length || this.#compaction.access !== access) {
       const isCompacted = records.some(
         record =>

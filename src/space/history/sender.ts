@@ -6,6 +6,7 @@ import { inMessages } from '../../replica/peers/answers.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import { encodeSyncMessage } from '../../sync/messages.ts';
 import { itemsOf } from '../../sync/packs/items.ts';
+import { rangesOf } from '../../sync/packs/key.ts';
 import type { Context } from './context.ts';
 
 /** Answers to one peer that may wait for the disk: twice as many as it asks for ahead. */
@@ -47,7 +48,7 @@ export class Sender {
     if (!port.links().includes(answer.link)) return true;
     const { link, logIndexes } = answer;
     const { unverified, unit } = this.#context.state;
-    if (port.wantsCheckpoint(link) && link.clock.behind >= unit && !this.#offered.has(link)) {
+    if (link.hasPast && port.wantsCheckpoint(link) && link.clock.behind >= unit && !this.#offered.has(link)) {
       this.#offered.add(link);
       this.#send(link, await this.#context.state.share());
     }
@@ -67,20 +68,28 @@ export class Sender {
     const packedMin = unit / 4;
     const { hasForkAside } = port;
     const loose: number[] = [];
+    // A stored pack may reach below the floor, or hold what an access list has cut off.
+    const isAboveFloor = (key: string): boolean =>
+      rangesOf(key).every(
+        ({ replicaId, from, count }) =>
+          port.config.gate?.isWithheld({ replicaId, sequence: from }, port.log) !== true &&
+          from + count <= (port.log.clock.get(replicaId) ?? 0),
+      );
     let missing = 0;
     const sendLoose = async (): Promise<void> => {
       const batches = await log.read(loose);
       missing += loose.splice(0).length - batches.length;
       this.#send(
         link,
-        itemsOf(port.config.crypto, batches, packedMin).map(({ bytes }) => bytes),
+        itemsOf(port.config.crypto, batches, packedMin, !link.hasPast).map(({ bytes }) => bytes),
       );
     };
     for (const logIndex of logIndexes) {
       const position = port.log.at(logIndex);
       // A pack with this number may hold another branch.
       const isAmbiguous = hasForkAside || port.log.nameAt(logIndex) !== position.replicaId;
-      const key = isAmbiguous ? undefined : log.directory.keyAt(position);
+      const stored = isAmbiguous ? undefined : log.directory.keyAt(position);
+      const key = stored !== undefined && (link.hasPast || isAboveFloor(stored)) ? stored : undefined;
       if (key !== undefined && sent.has(key)) continue;
       if (key === undefined || logIndexes.length < packedMin) {
         loose.push(logIndex);

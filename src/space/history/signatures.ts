@@ -67,12 +67,16 @@ export class Signatures {
   }
 
   async answerNext(): Promise<boolean> {
+    const { port } = this.#context.state;
     for (const [link, request] of this.requests) {
       this.requests.delete(link);
       await this.#context.idle();
       const run = await this.#runOf(request);
+      // A signature would confirm a guess at a batch from below the floor.
+      const mayGive = (batch: Batch): boolean =>
+        isSigned(batch) && (link.hasPast || port.config.gate?.isWithheld(batch, port.log) !== true);
       const signatures =
-        run.length === request.count && run.every(isSigned) ? run.map(one => one.signature) : [];
+        run.length === request.count && run.every(mayGive) ? run.map(one => one.signature) : [];
       this.#context.send(link, encodeMessage({ ...request, count: 0 }, concatBytes(...signatures)));
     }
     return false;

@@ -8,7 +8,8 @@ import type { MailboxFailure, Reply } from '../../services/mailbox/ports.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { MailboxNotes } from './notes.ts';
-import { run, type MailboxAdapter } from './ports.ts';
+import { type MailboxAdapter } from './ports.ts';
+import { run } from './run.ts';
 
 export const unreachable: Reply = { type: 'refused', reason: 'unreachable' };
 

@@ -5,19 +5,24 @@
  * mailbox.
  */
 import { errorMessage } from '../../base/errors.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { Announcement } from '../../services/mailbox/announcements.ts';
 import { Exchange } from '../../services/mailbox/exchange.ts';
-import { mailboxKeysOf, type MailboxKeys } from '../../services/mailbox/keys.ts';
+import { fileMailboxKeysOf, mailboxKeysOf, type MailboxKeys } from '../../services/mailbox/keys.ts';
+import type { Request } from '../../services/mailbox/messages.ts';
 import type { MailboxFailure, MailboxPorts, Steps } from '../../services/mailbox/ports.ts';
 import type { SignatureSource } from '../../replica/history/history.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { until, within } from '../until.ts';
 import type { MailboxContext } from './context.ts';
-import { switchedOffAt } from './entry.ts';
+import { Keepers } from './keepers.ts';
 import { KeyHandover } from './key-handover.ts';
 import { MailboxFiles } from './mailbox-files.ts';
 import type { MailboxNotes } from './notes.ts';
-import { portsOf, run } from './ports.ts';
+import { portsOf } from './ports.ts';
+import { run } from './run.ts';
+import { ReadersMailbox } from './readers-mailbox.ts';
+import { emptySwitchedOff } from './switch-off.ts';
 
 /** How long a round waits for the disk: only what is stored may be uploaded. */
 const storedWithinMs = 2000;
@@ -31,9 +36,12 @@ type Outcome =
 
 interface Opened {
   readonly exchange: Exchange;
+  /** Undefined unless this device has a writers' secret. */
+  readonly readers: ReadersMailbox | undefined;
   readonly handover: KeyHandover;
   readonly files: MailboxFiles;
   readonly notes: MailboxNotes;
+  readonly keepers: Keepers;
   readonly ports: MailboxPorts;
   readonly signatures: SignatureSource;
 }
@@ -66,7 +74,14 @@ export class KeyExchange {
       exchange !== undefined &&
       !replica.isBatching &&
       exchange.parts.length > 0 &&
-      exchange.covered === replica.delivered.length
+      exchange.covered === replica.delivered.length &&
+      this.servesReaders(replica.clock)
+    );
+  }
+  /** Whether a reading link that was made here opens these batches. */
+  servesReaders(clock: ReadonlyVectorClock): boolean {
+    return (
+      this.#context.runtime.locks.readers?.owesFloor !== true && this.opened?.readers?.holds(clock) !== false
     );
   }
   /** Only a new part in this mailbox can bring work. Those of files and of earlier keys are not watched. */
@@ -84,11 +99,10 @@ export class KeyExchange {
 
   /** `uploading`: called when the batches for the upload are chosen. */
   async round(uploading: () => void): Promise<void> {
-    const { changed, jobs, setting } = this.#context;
+    const { changed, jobs } = this.#context;
     try {
       const reason = await this.#round(uploading);
       this.outcome = reason === undefined ? { type: 'done' } : { type: 'refused', reason };
-      if (this.holdsAll) setting.isSigningOff = false;
     } catch (error) {
       if (!jobs.signal.aborted) this.outcome = { type: 'failed-here', message: errorMessage(error) };
       throw error;
@@ -113,8 +127,8 @@ export class KeyExchange {
     const { changed, replica, setting } = this.#context;
     if (this.opened === undefined || this.outcome.type !== 'done' || !replica.isOnline || !setting.uploads)
       return false;
-    const failure = await this.#run(this.opened.exchange.upload());
-    if (this.holdsAll) setting.isSigningOff = false;
+    const { exchange, readers } = this.opened;
+    const failure = (await this.#run(exchange.upload())) ?? (readers && (await this.#run(readers.upload())));
     changed();
     return failure === undefined;
   }
@@ -123,7 +137,11 @@ export class KeyExchange {
   async archive(): Promise<boolean> {
     const { setting } = this.#context;
     const isIdle = this.outcome.type === 'done' && this.holdsAll && setting.isOn && setting.mayPut;
-    return isIdle && this.opened !== undefined && this.#run(this.opened.exchange.archive.step());
+    if (!isIdle || this.opened === undefined) return false;
+    const { exchange, readers } = this.opened;
+    return (
+      (await this.#run(exchange.archive.step())) || (readers !== undefined && this.#run(readers.archive()))
+    );
   }
 
   async receive({ id, label }: Announcement): Promise<void> {
@@ -145,8 +163,10 @@ export class KeyExchange {
    * still has something.
    */
   async withdraw(): Promise<boolean> {
-    const { exchange, files } = await this.#open();
-    return (await this.#run(exchange.withdraw())) && files.withdraw();
+    const { exchange, files, readers } = await this.#open();
+    for (const one of [exchange, readers?.exchange])
+      if (one && !(await this.#run(one.withdraw()))) return false;
+    return files.withdraw();
   }
 
   async #round(uploading: () => void): Promise<MailboxFailure | undefined> {
@@ -186,6 +206,7 @@ export class KeyExchange {
       throw error;
     });
     this.isFetched = failure === undefined;
+    if (this.isFetched) this.#context.runtime.locks.check.passed();
     // MAIL27: the host is back after a failure, or has lost changes that it had.
     if (this.isFetched && (this.failure === 'unreachable' || exchange.covered < coveredBefore)) this.doubt();
     if (replica.history !== undefined && exchange.covered > 0) replica.history.signatureSource = signatures;
@@ -213,8 +234,11 @@ export class KeyExchange {
     const pointers = new Set(access?.codes.pointers().keys());
     const upload = setting.uploads ? await this.#upload(opened, uploading) : undefined;
     if (upload?.isFilled === true) handover.markFilled(pointers);
-    const changesFailure = upload?.failure ?? (await this.#uploadSwitchOff(opened));
+    const changesFailure =
+      upload?.failure ??
+      (mayPut && setting.entry === false ? await emptySwitchedOff(this.#context, opened) : undefined);
     const filesFailure = await this.#listFiles(opened);
+    if (setting.uploads) await opened.keepers.bind(ports, this.#sharedWithReaders);
 
     if (isInDoubt || wasEmptied) access?.pointerHosts.doubt();
     const pointersFailure = await access?.pointerHosts.deposit(
@@ -226,7 +250,7 @@ export class KeyExchange {
       upload?.isFilled === true &&
       pointersFailure === undefined &&
       files.isPublished(clock => exchange.holds(clock));
-    if (mayPut && setting.isOn && isMoved) await handover.withdraw({ keptFiles: files.unmoved });
+    if (mayPut && setting.isOn && isMoved) await handover.withdraw(files.stillNeeded(true));
     return changesFailure ?? filesFailure ?? pointersFailure;
   }
 
@@ -235,8 +259,8 @@ export class KeyExchange {
     opened: Opened,
     uploading: () => void,
   ): Promise<{ readonly failure: MailboxFailure | undefined; readonly isFilled: boolean }> {
-    const { replica, runtime } = this.#context;
-    const { exchange, handover } = opened;
+    const { options, replica, runtime } = this.#context;
+    const { exchange, handover, readers } = opened;
     if (!this.holdsAll)
       await within(runtime.platform, storedWithinMs, runtime.driver, () => replica.status().whole);
     uploading();
@@ -248,15 +272,20 @@ export class KeyExchange {
     let failure = (await this.#run(exchange.upload())) ?? mergeFailure;
     if (failure === 'unseen-lock')
       failure = (await this.#fetch(opened)) ?? (await this.#run(exchange.upload()));
+    if (readers !== undefined)
+      failure ??=
+        (await this.#run(readers.fetch(!options.isUnattended))) ?? (await this.#run(readers.upload()));
     return { failure, isFilled: isComplete && exchange.holds(clock) };
   }
 
-  /** Uploads the change that switched the mailbox off, if that holds changes and lacks it (MAIL12). */
-  async #uploadSwitchOff({ exchange }: Opened): Promise<MailboxFailure | undefined> {
-    const { replica, setting } = this.#context;
-    const offAt = setting.mayPut ? switchedOffAt(setting.catalogue, replica) : undefined;
-    const isDue = offAt !== undefined && exchange.covered > 0 && !exchange.holds(offAt);
-    return isDue ? this.#run(exchange.upload(offAt)) : undefined;
+  /** Those whose tokens a reader knows. Under an access list up to version 1.5, only an admin's device binds. */
+  get #sharedWithReaders(): MailboxKeys[] {
+    const { replica, runtime } = this.#context;
+    const files = fileMailboxKeysOf(nobleCrypto, this.keys);
+    if (this.keys.readers !== undefined) return replica.gate?.floor ? [this.keys.readers, files] : [];
+    return replica.gate !== undefined && runtime.locks.loaded?.admins.isOwn === true
+      ? [this.keys, files]
+      : [];
   }
 
   async #listFiles({ files }: Opened): Promise<MailboxFailure | undefined> {
@@ -264,9 +293,9 @@ export class KeyExchange {
     return setting.isOn ? files.refresh(!options.isUnattended) : undefined;
   }
 
-  #storeNotes({ exchange, notes }: Opened): Promise<void> {
+  #storeNotes({ exchange, readers, notes }: Opened): Promise<void> {
     this.#context.jobs.signal.throwIfAborted();
-    return notes.storeSummaries(this.keys.name, exchange.summaries);
+    return notes.storeSummaries(this.keys.name, exchange.summaries, readers?.exchange.summaries ?? []);
   }
 
   #run<Value>(steps: Steps<Value>): Promise<Value> {
@@ -279,17 +308,20 @@ export class KeyExchange {
     const { changed, connection, jobs, options, replica, runtime, setting } = context;
     const { adapter, notes } = await connection.load();
     await replica.loadIndex();
-    const summaries = await notes.summaries(this.keys.name);
+    const { parts, readersParts } = await notes.summaries(this.keys.name);
     jobs.signal.throwIfAborted();
+    const uploadKey = (name: string) => notes.uploadKey(name);
+    const keepers = new Keepers(runtime, uploadKey);
+    const send = (request: Request) =>
+      connection.request(connection.server, request, jobs.signal).finally(() => jobs.signal.throwIfAborted());
     const ports = portsOf(runtime, {
       ...adapter,
-      request: request =>
-        connection
-          .request(connection.server, request, jobs.signal)
-          .finally(() => jobs.signal.throwIfAborted()),
-      uploadKey: name => notes.uploadKey(name),
+      request: request => keepers.request(request, send),
+      uploadKey,
+      keeperOf: keys => keepers.keeperOf(keys),
     });
-    const exchange = new Exchange(ports, replica, this.keys, summaries);
+    const exchange = new Exchange(ports, replica, this.keys, parts);
+    const readers = this.keys.readers && new ReadersMailbox(ports, replica, this.keys.readers, readersParts);
     const { clock, random } = runtime.platform;
     const handover = new KeyHandover(
       context,
@@ -312,7 +344,8 @@ export class KeyExchange {
       replica.isOnline && !jobs.signal.aborted
         ? this.#run(exchange.archive.signaturesOf(batches))
         : undefined;
-    this.opened = { exchange, handover, files, notes, ports, signatures };
+    this.opened = { exchange, readers, handover, files, notes, keepers, ports, signatures };
+    setting.offNotices = () => exchange.offNotices;
     return this.opened;
   }
 }

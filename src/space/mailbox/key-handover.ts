@@ -13,11 +13,16 @@ import { mailboxKeysOf, type MailboxKeys } from '../../services/mailbox/keys.ts'
 import type { MailboxFailure } from '../../services/mailbox/ports.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { AccessList } from '../../sync/access/records.ts';
+import { within } from '../until.ts';
 import type { MailboxContext } from './context.ts';
-import { run } from './ports.ts';
+import type { MailboxNotes } from './notes.ts';
+import { run } from './run.ts';
 
 /** Changes that the new mailbox lacks are looked for in this many earlier ones. */
 const earlierReadMax = 3;
+const storedWithinMs = 2000;
+
+type Ports = HandoverPorts & { readonly notes: MailboxNotes };
 
 type Phase =
   | { readonly type: 'filling' }
@@ -31,12 +36,14 @@ export class KeyHandover {
   withdrawsAtOnce = false;
   readonly earlier: Handover;
   readonly #context: MailboxContext;
-  readonly #ports: HandoverPorts;
+  readonly #ports: Ports;
   readonly #exchange: Exchange;
   #phase: Phase = { type: 'filling' };
   #hasReadEarlier = false;
+  /** By name: the earlier mailboxes that are being emptied. */
+  readonly #emptied = new Map<string, Exchange>();
 
-  constructor(context: MailboxContext, ports: HandoverPorts, exchange: Exchange) {
+  constructor(context: MailboxContext, ports: Ports, exchange: Exchange) {
     this.#context = context;
     this.#ports = ports;
     this.#exchange = exchange;
@@ -78,9 +85,37 @@ export class KeyHandover {
 
   /** Ingests what a mailbox holds, although a key rotation has retired its key. */
   readEnded(keys: MailboxKeys): Promise<MailboxFailure | undefined> {
-    const { jobs, replica } = this.#context;
+    return run(this.#endedExchange(keys).fetch(false), this.#context.jobs.signal);
+  }
+  #endedExchange(keys: MailboxKeys, read: readonly string[] = []): Exchange {
     const ports = { ...this.#ports, isKeyCurrent: () => true, receiveAccessRecords: () => undefined };
-    return run(new Exchange(ports, replica, keys).fetch(false), jobs.signal);
+    return new Exchange(
+      ports,
+      this.#context.replica,
+      keys,
+      read.map(id => [id, { device: '', runs: [] }]),
+    );
+  }
+
+  /**
+   * As `Withdrawal.secure`. An erasure has deleted the batches of the parts that were read before it, so the
+   * notes decide for those.
+   */
+  async #secure(keys: MailboxKeys, isAtOnce: boolean): Promise<readonly string[] | undefined> {
+    const { jobs, replica, runtime } = this.#context;
+    const ended =
+      this.#emptied.get(keys.name) ?? this.#endedExchange(keys, await this.#ports.notes.readIn(keys.name));
+    this.#emptied.set(keys.name, ended);
+    const { length } = replica.delivered;
+    if ((await run(ended.fetch(false), jobs.signal)) !== undefined) return undefined;
+    if (!isAtOnce) return replica.delivered.length === length ? ended.storedParts : undefined;
+    const isStored = await within(
+      runtime.platform,
+      storedWithinMs,
+      runtime.driver,
+      () => replica.status().whole,
+    );
+    return isStored ? ended.storedParts : undefined;
   }
 
   /** `pointers`: those that were in the log before the upload. */
@@ -95,8 +130,10 @@ export class KeyHandover {
     return this.#phase.type === 'filled' ? this.#phase.pointers : new Set();
   }
 
-  async withdraw(withdrawal: Withdrawal): Promise<void> {
-    if (!this.earlier.isFinished) await this.#visitEarlier(false, withdrawal);
+  /** The new mailbox must hold the whole log. `keptFiles`: as in `Withdrawal`. */
+  async withdraw(keptFiles: ReadonlySet<string>): Promise<void> {
+    if (!this.earlier.isFinished)
+      await this.#visitEarlier(false, { keptFiles, secure: keys => this.#secure(keys, false) });
   }
 
   async #visitEarlier(isInDoubt: boolean, wanted: Withdrawal | undefined): Promise<void> {
@@ -109,7 +146,9 @@ export class KeyHandover {
       !setting.isOn ||
       this.withdrawsAtOnce ||
       locks.loaded?.terms.inForce.some(terms => terms?.withdraws) === true;
-    const withdrawal = isAtOnce ? { keptFiles: new Set<string>() } : wanted;
+    const withdrawal = isAtOnce
+      ? { keptFiles: new Set<string>(), secure: (keys: MailboxKeys) => this.#secure(keys, true) }
+      : wanted;
     const withheld = withdrawal === undefined && !this.wasFilled ? this.#erasingAccessList : undefined;
     const earlier = (locks.loaded?.earlierKeys() ?? []).map(key => ({
       ...key,

@@ -22,7 +22,8 @@ import type { Running } from '../files/running.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
 import type { FileLeftOut } from './mailbox.ts';
-import { run, type MailboxAdapter } from './ports.ts';
+import { type MailboxAdapter } from './ports.ts';
+import { run } from './run.ts';
 import type { Jobs } from '../runtime/jobs.ts';
 import { ignoreExpected } from '../runtime/failures.ts';
 import { errorMessage } from '../../base/errors.ts';
@@ -55,6 +56,9 @@ const leftToOtherMs = 20_000;
 const retryMs = 600_000;
 /** What is fetched is stored after this many, so a slow connection makes progress. */
 const piecesAtOnce = 4;
+
+const partIdsIn = (value: unknown): string[] =>
+  value instanceof Uint8Array ? (toHex(value).match(/.{32}/g) ?? []) : [];
 
 export class MailboxFiles {
   /** Why the last transfer has failed. The next `refresh` tries again. */
@@ -108,17 +112,23 @@ export class MailboxFiles {
     }));
   }
   /**
-   * This device's parts of the files that this mailbox lacks and could accept. An earlier mailbox may have
-   * them.
+   * The parts that must not be deleted yet. With `isMoving`, those of the files that this mailbox lacks and could
+   * accept. Otherwise those of the files that only their uploader is known to have.
    */
-  get unmoved(): Set<string> {
-    const map = this.#list.document.map(uploadsMap);
-    const uploads = this.leftOut.map(
-      ({ id, reason }) => reason !== 'too-large' && map.get(`${id}/${this.#runtime.replica.deviceId}`),
-    );
-    return new Set(
-      uploads.flatMap(value => (value instanceof Uint8Array ? (toHex(value).match(/.{32}/g) ?? []) : [])),
-    );
+  stillNeeded(isMoving: boolean): Set<string> {
+    const { deviceId } = this.#runtime.replica;
+    const unmoved = new Set(this.leftOut.flatMap(({ id, reason }) => (reason === 'too-large' ? [] : id)));
+    const isNeeded = ({ id, claims }: ListedFile): boolean => {
+      if (isMoving) return unmoved.has(id);
+      return claims.get(deviceId) !== 'held' && [...claims.values()].filter(one => one === 'held').length < 2;
+    };
+    return new Set(this.#all.filter(isNeeded).flatMap(({ uploads }) => uploads.flat()));
+  }
+
+  /** For a mailbox that is off. `knowsAll`: no change in it is unread, so none names other parts. */
+  empty(knowsAll: boolean): Promise<MailboxFailure | undefined> {
+    const kept = this.stillNeeded(false);
+    return run(knowsAll ? this.#parts.empty(kept) : this.#parts.withdraw(kept));
   }
 
   /** Whether the mailbox `holds` the entry of our last upload. Without it, nobody finds the new parts. */
@@ -201,8 +211,7 @@ export class MailboxFiles {
     const [map, uploads] = [document.map(uploadsMap), new Map<FileId, string[][]>()];
     for (const key of map.keys()) {
       const [[id = ''], value] = [key.split('/'), map.get(key)];
-      if (value instanceof Uint8Array)
-        uploads.set(id, [...(uploads.get(id) ?? []), toHex(value).match(/.{32}/g) ?? []]);
+      if (value instanceof Uint8Array) uploads.set(id, [...(uploads.get(id) ?? []), partIdsIn(value)]);
     }
     return (this.#files = [...readFileList(document, () => true).files.values()]
       .flatMap(file => (file.deletedMs === undefined ? { ...file, uploads: uploads.get(file.id) ?? [] } : []))
@@ -311,8 +320,17 @@ export class MailboxFiles {
   }
 
   /** Frees the room of deleted files and of uploads that did not fit. */
-  #prune(): Promise<MailboxFailure | undefined> {
-    return run(this.#parts.prune(new Set(this.#all.flatMap(({ uploads }) => uploads.flat()))));
+  async #prune(): Promise<MailboxFailure | undefined> {
+    const kept = new Set(this.#all.flatMap(({ uploads }) => uploads.flat()));
+    return (await run(this.#parts.prune(kept))) ?? run(this.#parts.deleteListed(this.#partsOfDeleted(kept)));
+  }
+  /** A reader who learns a deleted file's id could decrypt them, and their uploader may be away. */
+  #partsOfDeleted(kept: ReadonlySet<string>): string[] {
+    const { replica } = this.#runtime;
+    if (replica.isReader || replica.gate?.floor === undefined) return [];
+    const map = this.#list.document.map(uploadsMap);
+    const all = map.keys().flatMap(key => partIdsIn(map.get(key)));
+    return all.filter(id => !kept.has(id));
   }
 
   /** Fetches the next few pieces. Storing them checks their hashes. */

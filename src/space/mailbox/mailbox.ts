@@ -45,10 +45,10 @@ export interface MailboxStatus {
   readonly isLockRefused: boolean;
   /** The mailboxes of earlier keys are not known to have the latest access list. */
   readonly isLockPending: boolean;
-  /** The mailbox of an earlier key holds changes that only their uploaders can withdraw. */
+  /** The mailbox of an earlier key holds changes that this device could not store, or may not delete. */
   readonly hasLeftovers: boolean;
   /**
-   * An earlier mailbox still holds changes or files of this device, which earlier links can open, until the
+   * An earlier mailbox still holds changes or files, which earlier links can open, until the
    * new mailbox has them.
    */
   readonly keepsEarlier: boolean;

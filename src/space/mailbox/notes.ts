@@ -31,20 +31,45 @@ interface Notes {
   /** The mailbox that `parts` are of. */
   readonly name: string;
   readonly parts: [string, Summary][];
+  /** Those of the readers' mailbox beside it. */
+  readonly readersParts?: [string, Summary][];
+  /** The mailbox before it, and the ids of its parts of which the log had everything. */
+  readonly before?: { readonly name: string; readonly ids: readonly string[] } | undefined;
   /** By name. Versions before 1.2 drop it, and then all are checked again. */
   readonly earlier?: [string, EarlierMailbox][];
 }
 
 function notesOf(text: string | undefined): Notes {
   try {
-    const { version, keys, name, parts, earlier = [] } = JSON.parse(text ?? '') as Notes;
-    const isSound = (version as number) === 1 && parts.every(([, { runs }]) => runs.every(run => run.to > 0));
-    if (isSound) return { version, keys: { ...keys }, name, parts, earlier: earlier.filter(Array.isArray) };
+    const {
+      version,
+      keys,
+      name,
+      parts,
+      readersParts = [],
+      before,
+      earlier = [],
+    } = JSON.parse(text ?? '') as Notes;
+    const isSound =
+      (version as number) === 1 &&
+      [...parts, ...readersParts].every(([, { runs }]) => runs.every(run => run.to > 0));
+    if (isSound)
+      return {
+        version,
+        keys: { ...keys },
+        name,
+        parts,
+        readersParts,
+        before,
+        earlier: earlier.filter(Array.isArray),
+      };
   } catch {
     // Unreadable notes count as none.
   }
   return { version: 1, keys: {}, name: '', parts: [] };
 }
+
+const idsOf = (parts: readonly [string, Summary][]): string[] => parts.map(([id]) => id);
 
 export class MailboxNotes {
   readonly #adapter: NotesAdapter;
@@ -57,18 +82,34 @@ export class MailboxNotes {
     this.#adapter = adapter;
   }
 
-  async summaries(name: string): Promise<[string, Summary][]> {
+  async summaries(name: string): Promise<Required<Pick<Notes, 'parts' | 'readersParts'>>> {
     const notes = notesOf(await this.#adapter.notes.read().catch(ignoreExpected));
-    return notes.name === name ? notes.parts : [];
+    const { parts = [], readersParts = [] } = notes.name === name ? notes : {};
+    return { parts, readersParts };
   }
 
-  async storeSummaries(name: string, parts: [string, Summary][]): Promise<void> {
-    const ids = parts.map(([id]) => id).join();
+  async storeSummaries(
+    name: string,
+    parts: [string, Summary][],
+    readersParts: [string, Summary][],
+  ): Promise<void> {
+    const ids = idsOf([...parts, ...readersParts]).join();
     if (ids === this.#stored) return;
     this.#stored = ids;
     await this.#adapter.notes
-      .update(text => JSON.stringify({ ...notesOf(text), name, parts }))
+      .update(text => {
+        const notes = notesOf(text);
+        const before = notes.name === name ? notes.before : { name: notes.name, ids: idsOf(notes.parts) };
+        return JSON.stringify({ ...notes, name, parts, readersParts, before });
+      })
       .catch(ignoreExpected);
+  }
+
+  /** The parts that this device has read in that mailbox, if it is one of the last two. */
+  async readIn(name: string): Promise<readonly string[]> {
+    const notes = notesOf(await this.#adapter.notes.read().catch(ignoreExpected));
+    if (notes.name === name) return idsOf(notes.parts);
+    return notes.before?.name === name ? notes.before.ids : [];
   }
 
   async earlierMailboxes(): Promise<[string, EarlierMailbox][]> {

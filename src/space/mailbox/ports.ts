@@ -1,10 +1,11 @@
 /** The ports of src/services/mailbox on a running space. */
 import type { Request } from '../../services/mailbox/messages.ts';
-import type { MailboxPorts, Reply, Steps } from '../../services/mailbox/ports.ts';
+import type { MailboxPorts, Reply } from '../../services/mailbox/ports.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { feedBatches } from '../backup/ingest-backup.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
+import type { readAccessLists } from './access-lists.ts';
 import type { NotesAdapter } from './notes.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 
@@ -14,12 +15,14 @@ export interface MailboxAdapter extends NotesAdapter, Pick<MailboxPorts, 'verify
   cipher(operation: 'encrypt' | 'decrypt', key: Uint8Array, bytes: Uint8Array): Promise<Uint8Array>;
   /** `server`: the address of its signaling socket. Never rejects. */
   request(server: string, request: Request, signal: AbortSignal): Promise<Reply>;
+  /** It loads with the adapter, which is all that a space without the mailbox service needs. */
+  readonly readAccessLists: typeof readAccessLists;
 }
 
 /** The ports for the runtime's current replica. */
 export function portsOf(
   runtime: SpaceRuntime,
-  outside: Pick<MailboxPorts, 'verify' | 'encrypt' | 'open' | 'request' | 'uploadKey'>,
+  outside: Pick<MailboxPorts, 'verify' | 'encrypt' | 'open' | 'request' | 'uploadKey' | 'keeperOf'>,
 ): MailboxPorts {
   const { driver, replica, locks, spaceId } = runtime;
   const { device } = runtime.platform;
@@ -69,14 +72,4 @@ export function portsOf(
       return (await locks.loaded?.isKeyCurrent()) !== false && driver.replica === replica;
     },
   };
-}
-
-/** Runs the steps of an exchange: awaits what each yields, and hands it back. No step runs once `signal` has aborted. */
-export async function run<T>(steps: Steps<T>, signal?: AbortSignal): Promise<T> {
-  for (let value: unknown; ;) {
-    signal?.throwIfAborted();
-    const step = steps.next(value);
-    if (step.done === true) return step.value;
-    value = await step.value;
-  }
 }

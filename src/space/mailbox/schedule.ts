@@ -53,6 +53,11 @@ export class MailboxSchedule {
     void this.job.run();
   }
 
+  /** The mailbox was read, and the host announces what is added to it. */
+  get isWatching(): boolean {
+    return this.#watch?.state === 'open' && this.#exchange.isFetched && this.#announced.length === 0;
+  }
+
   /** Call it after every step of the replica. It does little unless the log has grown. */
   stepped(wasOn: boolean): void {
     const { replica, runtime, setting, changed } = this.#context;

@@ -6,11 +6,11 @@ import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import { mailboxEntryOf, writeMailboxEntry } from './entry.ts';
+import { mailboxEntryOf, overruledIn, writeMailboxEntry } from './entry.ts';
 
 export class MailboxSetting {
-  /** It was switched off here, and the others must still learn that from the mailbox. */
-  isSigningOff = false;
+  /** As `Exchange.offNotices`. An emptied mailbox cannot bring the change that has switched it off. */
+  offNotices = (): readonly string[] => [];
   readonly #runtime: SpaceRuntime;
   readonly #catalogueId: DocumentId;
 
@@ -23,7 +23,8 @@ export class MailboxSetting {
     return this.#runtime.replica.document(this.#catalogueId);
   }
   get entry(): unknown {
-    return mailboxEntryOf(this.catalogue);
+    const isOff = this.offNotices().some(id => !overruledIn(this.catalogue).includes(id));
+    return isOff ? false : mailboxEntryOf(this.catalogue);
   }
   get isOn(): boolean {
     return typeof this.entry === 'string';
@@ -35,7 +36,7 @@ export class MailboxSetting {
     return this.catalogue.root.has('recovery');
   }
   get uploads(): boolean {
-    return (this.isOn || this.isSigningOff) && this.mayPut;
+    return this.isOn && this.mayPut;
   }
   /** A device that still has erased history neither uploads nor withdraws anything (ERASE3, ERASE5). */
   get mayPut(): boolean {
@@ -47,7 +48,6 @@ export class MailboxSetting {
   /** `entry`: the server's address, or false for off. */
   write(entry: string | false): void {
     const { driver } = this.#runtime;
-    this.isSigningOff = entry === false;
-    driver.transact(this.#catalogueId, catalogue => writeMailboxEntry(catalogue, entry, driver.replica));
+    driver.transact(this.#catalogueId, catalogue => writeMailboxEntry(catalogue, entry, this.offNotices()));
   }
 }

@@ -49,7 +49,9 @@ function lacksAccessList({ replica, runtime }: MailboxContext): boolean {
   const { gate } = replica;
   if (gate === undefined) return false;
   const { accessLists, links, entries } = gate.access;
-  const lacksBase = gate.generation > 0 && !gate.bases.some(({ id }) => replica.has(id));
+  const lacksBase = gate.isAboveFloor
+    ? gate.floor === undefined
+    : gate.generation > 0 && !gate.bases.some(({ id }) => replica.has(id));
   const lacksRecord = [...accessLists, ...links.values(), ...entries].some(
     record => !gate.isLogged(record, replica),
   );

@@ -90,6 +90,11 @@ export class Codes {
     return [...anchored, ...mapped].filter(({ key, device }) => this.mayWrite(device) || this.#isKept(key));
   }
 
+  /** The registrations of replaced codes whose pointers still hold a working link. */
+  exposed(): Registration[] {
+    return this.registered().filter(({ key }) => this.pointerOf(key) !== undefined && this.isEnded(key));
+  }
+
   #isKept(key: RecoveryKey): boolean {
     const { inForce } = this.#access.terms;
     return inForce.length > 0 && inForce.every(terms => terms?.codes.includes(codeIdOf(key)) === true);

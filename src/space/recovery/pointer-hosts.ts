@@ -11,7 +11,7 @@ import type { MailboxFailure, MailboxPorts } from '../../services/mailbox/ports.
 import { bytesIn } from '../../sync/access/keyring.ts';
 import type { AccessContext } from '../access/admins.ts';
 import type { EnterOldRoom } from '../access/old-rooms.ts';
-import { run } from '../mailbox/ports.ts';
+import { run } from '../mailbox/run.ts';
 import type { Anchor } from './anchor.ts';
 import { despiteRotations, visitOf } from './boxes.ts';
 import type { RecoveryKey } from './code.ts';

@@ -9,6 +9,7 @@ import type { VirtualWorld } from '../../sim/year/world.ts';
 import { inClub, visit } from '../services/club.testing.ts';
 import { within } from '../until.ts';
 import { formatCode, parseCode, recoveryCodeOf } from './code.ts';
+import { endReplacedLinks } from './replaced-code.ts';
 
 const idOf = ({ runtime }: Member) => runtime.replica.deviceId;
 const rootOf = ({ runtime }: Member) => runtime.replica.gate?.records[0]?.batch.id;
@@ -238,6 +239,27 @@ test(
       }
     }),
 );
+
+test('[LOCK33] the link in a replaced code ends: at once if its owner is an admin, and otherwise admins are asked', () =>
+  inClub(async ({ ana, eli }, world) => {
+    await eli.visit();
+    for (const owner of [ana, eli]) {
+      const old = await printCode(world, owner);
+      const link = await linkBy(world, old, ana);
+      await printCode(world, owner, old);
+      expect(ana.runtime.locks.state.replacedCodes).toEqual([idOf(owner)]);
+      expect(await endReplacedLinks(owner.runtime, owner.name)).toBeUndefined();
+      await world.sleep(8000);
+      if (owner === eli) {
+        expect(ana.runtime.locks.state.replacedCodes).toEqual([idOf(eli)]);
+        await remove(world, ana);
+      }
+      const finder = new Member(world, 'Finder', link);
+      await visit(world, finder);
+      expect([finder.page.text(), ana.runtime.locks.state.replacedCodes]).toEqual(['', undefined]);
+      expect(eli.mailboxName).toBe(ana.mailboxName);
+    }
+  }));
 
 test('a recovery code may be typed loosely, and a wrong character is noticed', () => {
   const secret = Uint8Array.from({ length: 16 }, (_, at) => at);

@@ -175,7 +175,11 @@ export class SpaceRuntime {
     return this.wantsCheckpoint && [...this.replica.links].some(({ clock }) => clock.ahead >= batches);
   }
   get wantsCheckpoint(): boolean {
-    return this.#isNewcomer && this.#options.startsFromCheckpoint === true;
+    return (
+      this.#isNewcomer &&
+      this.#options.startsFromCheckpoint === true &&
+      this.replica.gate?.isAboveFloor !== true
+    );
   }
   get state(): RuntimeState {
     return this.#state;

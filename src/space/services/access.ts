@@ -14,6 +14,8 @@ import type { SpaceAccess } from '../access/space-access.ts';
 import type { HostEvent, AccessChunk } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
 import type { RuntimeOptions, SpaceRuntime } from '../runtime/space-runtime.ts';
+import { AccessCheck } from './access-check.ts';
+import type { Readers } from '../readers/readers.ts';
 import type { Erasure } from '../erasure/erasure.ts';
 
 const lockOptions = ['stay', 'leave', 'name', 'keepsLink', 'lost', 'keepCodes', 'withdrawsAtOnce'];
@@ -24,6 +26,8 @@ export class AccessService implements Locks, Service {
   /** Undefined until the code is loaded. */
   loaded: SpaceAccess | undefined;
   erasure: Erasure | undefined;
+  readers: Readers | undefined;
+  readonly check: AccessCheck;
   /** Fetches what waits in the mailbox, before a key rotation. */
   catchUp: (() => Promise<unknown>) | undefined;
   readonly #runtime: SpaceRuntime;
@@ -34,7 +38,6 @@ export class AccessService implements Locks, Service {
   #handedOver: Promise<unknown> | undefined;
   /** Events that arrived while the code failed to load, in order. They concern the next replica too. */
   readonly #missed: ((access: SpaceAccess) => void)[] = [];
-  #linksHeld: Promise<unknown> | undefined;
   #state: LockState | undefined;
   /** What `#state` was derived from: the state of `loaded`, or the number of logs. */
   #input: LockState | number | undefined;
@@ -43,13 +46,24 @@ export class AccessService implements Locks, Service {
   constructor(runtime: SpaceRuntime, chunk: AccessChunk | undefined, options: RuntimeOptions) {
     this.#runtime = runtime;
     this.#options = options;
+    this.check = new AccessCheck(runtime, () => this.#subscribers.notify());
+    runtime.platform.network.mesh.subscribe(event => {
+      if (event.type === 'met' && event.isMet) void this.check.run();
+      if (event.type === 'signaling' && event.state === 'unreachable') this.check.forget();
+    });
     if (chunk !== undefined) this.#create(chunk);
   }
 
   async load(): Promise<SpaceAccess> {
     return this.loaded ?? this.#create(await this.#runtime.platform.load.access());
   }
-  #create({ SpaceAccess: SpaceAccessClass, Erasure, enterOldRoom, loadMover }: AccessChunk): SpaceAccess {
+  #create({
+    SpaceAccess: SpaceAccessClass,
+    Erasure,
+    Readers,
+    enterOldRoom,
+    loadMover,
+  }: AccessChunk): SpaceAccess {
     if (this.loaded !== undefined) return this.loaded;
     const runtime = this.#runtime;
     const { driver, platform, credentials } = runtime;
@@ -68,9 +82,11 @@ export class AccessService implements Locks, Service {
         }),
       trustsLinks: this.#options.trustsLinks === true,
       catchUp: () => this.catchUp?.(),
+      readingLinkMade: () => void this.readers?.hurry(),
       reopen: () => runtime.reopen('key-changed'),
     }));
     this.erasure = new Erasure(runtime, access, loadMover);
+    this.readers = new Readers(runtime, access, loadMover);
     access.subscribe(notifyAll);
     if (driver.isClosed) access.close();
     else access.setOnline(this.#isOnline);
@@ -168,7 +184,7 @@ export class AccessService implements Locks, Service {
   }
   /** As `SpaceAccess.settled`. No link's handshake completes before it resolves. */
   async settled(): Promise<void> {
-    await this.#linksHeld;
+    await this.check.run();
     await this.current();
     await this.loaded?.settled();
   }
@@ -187,10 +203,10 @@ export class AccessService implements Locks, Service {
       });
     this.loaded?.tick();
     this.erasure?.tick();
+    this.readers?.tick();
   }
-  /** Delays links for something that may bring an access list. */
-  holdLinksUntil(done: Promise<unknown>): void {
-    this.#linksHeld = done;
+  async finish(): Promise<void> {
+    await this.readers?.hurry();
   }
   /** As `SpaceAccess.reread`. Another tab may have stored the first keyring. */
   async reread(): Promise<void> {
@@ -234,9 +250,13 @@ export class AccessService implements Locks, Service {
   /** The driver has a new replica, which has not started yet. */
   resume(): void {
     this.erasure?.resume();
+    this.check.forget();
     this.loaded?.resume(this.#runtime.credentials);
   }
   setOnline(online: boolean): void {
+    // The replica goes online after this call.
+    if (online && !this.#isOnline) queueMicrotask(() => void this.check.run());
+    if (!online) this.check.forget();
     this.#isOnline = online;
     this.loaded?.setOnline(online);
   }

@@ -10,7 +10,8 @@ import { toHex } from '../../base/bytes.ts';
 import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
 import { encryptLabel } from '../../services/mailbox/label.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { portsOf, run } from '../mailbox/ports.ts';
+import { portsOf } from '../mailbox/ports.ts';
+import { run } from '../mailbox/run.ts';
 
 test.each([0, 200])(
   '[MAIL10] a member’s removal survives the loss of the server’s folder after %i days',
@@ -292,6 +293,7 @@ test(
         ...(await platform.load.mailbox(spaceId)),
         request: vi.fn(),
         uploadKey: vi.fn(),
+        keeperOf: vi.fn(),
       });
       const id = 'a'.repeat(32);
       const counts = async (named: Member, signer: Member, announced = id) => {

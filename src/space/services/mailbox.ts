@@ -70,6 +70,7 @@ export class MailboxService implements Mailbox, Service {
     this.#latest = this.#startSession();
     this.#status = statusOf(this.#latest.context, this.#latest.exchange, false);
     runtime.locks.catchUp = () => this.catchUp();
+    runtime.locks.check.isWatching = () => !this.#isClosed && this.#session.schedule.isWatching;
     const names = startedNames.get(runtime);
     if (names !== undefined) names.mailbox = this;
     let wasPaused = false;
@@ -147,6 +148,7 @@ export class MailboxService implements Mailbox, Service {
   holds(clock: ReadonlyVectorClock): boolean {
     const { opened, failure } = this.#session.exchange;
     if (opened === undefined || opened.handover.earlier.state === 'pending') return false;
+    if (!this.#session.exchange.servesReaders(clock)) return false;
     if (!opened.files.isDelivered(own => opened.exchange.holds(own))) return false;
     return failure !== 'not-offered' && failure !== 'locked' && opened.exchange.holds(clock);
   }

@@ -3,6 +3,7 @@ import { fromBase64Url, toBase64Url, toHex } from '../../base/bytes.ts';
 import { Ed25519Verifier, signEd25519 } from '../../net/webrtc/ed25519.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { openBackup, encryptBackup } from '../backup/encrypted-backup.ts';
+import { readAccessLists } from '../mailbox/access-lists.ts';
 import type { MailboxAdapter } from '../mailbox/ports.ts';
 import { requestOf, type Fetch } from './mailbox-http.ts';
 import { aesGcm } from './aes-gcm.ts';
@@ -11,6 +12,7 @@ export function webMailbox(notes: MailboxAdapter['notes'], send?: Fetch): Mailbo
   const { subtle } = crypto;
   const verifier = new Ed25519Verifier();
   return {
+    readAccessLists,
     notes,
     request: (server, request, closing) => requestOf(server, request, closing, send),
     verify: (publicKey, message, signature) => verifier.verify(publicKey, message, signature),

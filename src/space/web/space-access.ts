@@ -6,4 +6,5 @@ export { gateOf, keyringWith, keysOf } from '../access/opening.ts';
 export { SpaceAccess } from '../access/space-access.ts';
 export const enterOldRoom: EnterOldRoom = (keys, servers, events) => new OldRoom(keys, servers, events);
 export { Erasure } from '../erasure/erasure.ts';
+export { Readers } from '../readers/readers.ts';
 export const loadMover = () => import('../erasure/move.ts');

@@ -86,6 +86,7 @@ export class Club implements Ciphers {
       crypto,
       ids.map(id => this.#keys.get(id) ?? new Uint8Array()),
       rootOf(first),
+      true,
     );
   }
 

@@ -8,6 +8,7 @@
 import { concatBytes, equalBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import type { BatchId, SpaceId } from '../../base/ids.ts';
 import type { Crypto } from '../../base/ports.ts';
+import { readingSecretOf, secretBytes, secretMarks } from '../../base/space-keys.ts';
 import type { Root } from './access.ts';
 import type { Curves } from './curves.ts';
 import {
@@ -53,7 +54,7 @@ export function rotateKey(
     signer,
     name,
     before,
-    keyHash: keyHashOf(crypto, key),
+    keyHash: newKeyHashOf(crypto, chance),
     ephemeral,
     devices: plan.devices.map(({ deviceKey, sealingKey }) => ({
       deviceKey,
@@ -96,31 +97,53 @@ export function keyForLink(
 }
 
 function checked(crypto: Crypto, accessList: AccessList, key: Uint8Array): Uint8Array | undefined {
-  return isKeyOf(crypto, accessList, key) ? key : undefined;
+  return isKeyOf(crypto, accessList, key) || isWritersKeyOf(crypto, accessList, key) ? key : undefined;
 }
 
-/** `key` may be a secret, which begins with its key. */
-export function isKeyOf(crypto: Crypto, accessList: AccessList, key: Uint8Array): boolean {
-  return equalBytes(accessList.keyHash, keyHashOf(crypto, key));
+/** False for an access list of a version up to 1.5, whose readers have the writers' key. */
+export function isWritersKeyOf(crypto: Crypto, accessList: AccessList, key: Uint8Array): boolean {
+  return equalBytes(accessList.keyHash, newKeyHashOf(crypto, key));
 }
 
-export function keyHashOf(crypto: Crypto, key: Uint8Array): Uint8Array {
-  return crypto.hashParts('peerloom/lock-key', [key.subarray(0, accessKeyBytes)]).subarray(0, accessKeyBytes);
+export function isKeyOf(crypto: Crypto, accessList: AccessList, secret: Uint8Array): boolean {
+  return equalBytes(accessList.keyHash, keyHashOf(crypto, secret));
+}
+
+/** It is the hash of the readers' key, so that they recognize the access list too. */
+export function keyHashOf(crypto: Crypto, secret: Uint8Array): Uint8Array {
+  const key = readingSecretOf(crypto, secret).subarray(0, accessKeyBytes);
+  return crypto.hashParts('peerloom/lock-key', [key]).subarray(0, accessKeyBytes);
+}
+
+/** The key hash of the access list that `rotateKey` makes of `chance`. */
+export function newKeyHashOf(crypto: Crypto, chance: Uint8Array): Uint8Array {
+  const anyRoot = '00'.repeat(accessKeyBytes);
+  return keyHashOf(crypto, secretOf(crypto, [chance], anyRoot, true));
 }
 
 /** The secret of the space under the access lists in force. `keys`: theirs, in the order of their ids. */
-export function secretOf(crypto: Crypto, keys: readonly Uint8Array[], root: Root): Uint8Array<ArrayBuffer> {
+export function secretOf(
+  crypto: Crypto,
+  keys: readonly Uint8Array[],
+  root: Root,
+  isForWriters: boolean,
+): Uint8Array<ArrayBuffer> {
   const [only] = keys;
   const key = keys.length === 1 && only ? only : crypto.hashParts('peerloom/lock-keys', keys);
-  return concatBytes(key.subarray(0, accessKeyBytes), fromHex(root));
+  const mark = new Uint8Array(isForWriters ? [secretMarks.writers] : []);
+  return concatBytes(key.subarray(0, accessKeyBytes), fromHex(root), mark);
 }
 
 export function rootIn(secret: Uint8Array): Root {
-  return toHex(secret.subarray(accessKeyBytes));
+  return toHex(secret.subarray(accessKeyBytes, secretBytes));
 }
 
-/** The storage keys of the secrets before this access list. */
+/** Its holder gets no history from before the floor (floor.ts). */
+export const isReadersSecret = (secret: Uint8Array): boolean => secret[secretBytes] === secretMarks.readers;
+
+/** The storage keys of the secrets before this access list. Readers get none. */
 export function olderKeysOf(crypto: Crypto, accessList: AccessList, secret: Uint8Array): Uint8Array[] {
+  if (isReadersSecret(secret)) return [];
   const key = secret.subarray(0, accessKeyBytes);
   return accessList.older.map((encrypted, at) => xor(encrypted, olderPadOf(crypto, key, at)));
 }

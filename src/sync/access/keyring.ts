@@ -7,8 +7,9 @@ import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import type { BatchId, SpaceId } from '../../base/ids.ts';
 import type { Key, Keyring } from '../../base/keyring.ts';
 import type { Crypto } from '../../base/ports.ts';
+import { readingSecretOf } from '../../base/space-keys.ts';
 import type { Root } from './access.ts';
-import { rootIn } from './key-rotation.ts';
+import { isReadersSecret, rootIn } from './key-rotation.ts';
 import { decodeRecord, type AccessRecord, type Evidence } from './records.ts';
 
 export const emptyKeyring: Keyring = { version: 1, records: [], rooms: [], declined: [] };
@@ -31,9 +32,13 @@ export function recordsIn(crypto: Crypto, spaceId: SpaceId, { records }: Keyring
  * space's id can make up a link, and the device would bring them its whole copy. It goes once it has seen the
  * link's access list (`succession.ts`). `hasFirstSecret`: it has had the space without an access list.
  */
-export function withLink(keyring: Keyring, key: Key, hasFirstSecret: boolean): Keyring {
-  if (keyring.key?.secret === key.secret) return { ...keyring, key: { ...keyring.key, ...key } };
-  if (keyring.rooms.some(({ secret }) => secret === key.secret)) return keyring;
+export function withLink(crypto: Crypto, keyring: Keyring, key: Key, hasFirstSecret: boolean): Keyring {
+  const forReaders = (secret: string): string => toBase64Url(readingSecretOf(crypto, bytesIn(secret)));
+  const isOfLink = ({ secret }: Key): boolean => forReaders(secret) === forReaders(key.secret);
+  // Of the two secrets of one access list, the writers' stays.
+  if (keyring.key !== undefined && isOfLink(keyring.key))
+    return isReadersSecret(bytesIn(key.secret)) ? keyring : { ...keyring, key: { ...keyring.key, ...key } };
+  if (keyring.rooms.some(isOfLink)) return keyring;
   return hasFirstSecret || keyring.under !== undefined ? { ...keyring, invited: key } : { ...keyring, key };
 }
 

@@ -30,14 +30,14 @@ const batches = [
 test('access lists, invitation links, join records and receipts keep their encoding', () => {
   expect(batches.map(({ id, bytes }) => `${String(bytes.length)} ${id}`)).toMatchInlineSnapshot(`
     [
-      "407 208d963f26179f4a0595be4e6d7f1e4dab3dfb943fb3343d27e8e9778dc4350c",
-      "238 ed380504fa16497b021acd707b76af5966336a646636cfe035611d51c2b70a1b",
+      "407 929874f5781feee2257e7d58d9d94fddb3110400da7624f887fb1024a58db353",
+      "238 b38ead0611954d2c906e7f3a2d071275300f1cc4d1e786330296536285319b9f",
       "270 6e524319f533ebe6330b62180e7c40c6277e7dac9dac7e180f1f778e6095b870",
-      "206 ebfbe7ea47d70bacbf8af80600dc47723aa90fc81fec0aa68892e19ae34c7588",
+      "206 e58d6fdf82a167e1a77bc3dcca6d9f9cec1bcb8c2759b76f9e4bb017d034a6db",
     ]
   `);
   expect(toHex(club.secretUnder(accessList))).toMatchInlineSnapshot(
-    `"3d3ee11c2fbf7f6a6b1e6aa16c382631208d963f26179f4a0595be4e6d7f1e4d"`,
+    `"3d3ee11c2fbf7f6a6b1e6aa16c382631929874f5781feee2257e7d58d9d94fdd01"`,
   );
 });
 

@@ -1,6 +1,7 @@
 /**
  * Access records: the batches that decide who may write. They are access lists, editing links, entries by
- * such a link, and receipts for a new key. docs/protocols/locks.md has the bytes.
+ * such a link, receipts for a new key, and the floor above which readers read.
+ * docs/protocols/locks.md has the bytes.
  *
  * Each record names its signer, so it can be judged alone, without its log's certificate and without what it
  * builds on. A joiner needs that: it must know who may write before the history arrives. A batch of these
@@ -8,7 +9,7 @@
  */
 import { concatBytes, fromHex, utf8 } from '../../base/bytes.ts';
 import { decode, readSome, Writer, type Reader } from '../../base/codec.ts';
-import { batchIdBytes, type BatchId, type SpaceId } from '../../base/ids.ts';
+import { batchIdBytes, idBytes, type BatchId, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import {
   accessListDevicesMax,
   accessListNameBytesMax,
@@ -93,14 +94,39 @@ interface ReceiptFields {
   readonly signer: PublicKey;
   readonly under: readonly BatchId[];
 }
-export type RecordFields = AccessListFields | LinkFields | EntryFields | ReceiptFields;
+/** A piece of a floor (floor.ts). */
+interface FloorPieceFields {
+  readonly type: 'floor';
+  readonly signer: PublicKey;
+  readonly under: readonly BatchId[];
+  /** The hash of all pieces. */
+  readonly floor: DocumentId;
+  readonly piece: number;
+  readonly pieces: number;
+  readonly bytes: Uint8Array;
+}
+/** These batches lie below that floor, and a late batch builds on them. */
+interface BelowFields {
+  readonly type: 'below';
+  readonly signer: PublicKey;
+  readonly under: readonly BatchId[];
+  readonly floor: DocumentId;
+  readonly ids: readonly BatchId[];
+}
+export type RecordFields =
+  | AccessListFields
+  | LinkFields
+  | EntryFields
+  | ReceiptFields
+  | FloorPieceFields
+  | BelowFields;
 
 type Signed<Fields> = Fields & { readonly batch: Batch };
 export type AccessList = Signed<AccessListFields>;
 export type Link = Signed<LinkFields>;
 export type Entry = Signed<EntryFields>;
 export type Receipt = Signed<ReceiptFields>;
-export type AccessRecord = AccessList | Link | Entry | Receipt;
+export type AccessRecord = Signed<RecordFields>;
 
 export function encodeRecord(fields: RecordFields): RecordBody {
   const writer = new Writer().id(fields.signer);
@@ -108,6 +134,9 @@ export function encodeRecord(fields: RecordFields): RecordBody {
   else if (fields.type === 'lock') writeAccessList(writer, fields);
   else writeIds(writer, fields.under);
   if (fields.type === 'link') writer.id(fields.link);
+  if (fields.type === 'floor')
+    writer.id(fields.floor).varUint(fields.piece).varUint(fields.pieces).bytes(fields.bytes);
+  if (fields.type === 'below') writeIds(writer.id(fields.floor), fields.ids);
   return { type: 'record', kind: recordKinds[fields.type], bytes: writer.finish() };
 }
 
@@ -136,7 +165,8 @@ export function writeIds(writer: Writer, ids: readonly BatchId[]): void {
 /** Decodes a batch as a record. Nothing is verified. */
 export function readRecord(batch: Batch): AccessRecord | undefined {
   const { body } = batch;
-  if (body.type !== 'record' || body.kind >= recordKinds.name) return undefined;
+  if (body.type !== 'record' || (body.kind >= recordKinds.name && body.kind < recordKinds.floor))
+    return undefined;
   const read = decode(body.bytes, reader => readFields(body.kind, reader));
   return read.ok ? { ...read.value, batch } : undefined;
 }
@@ -157,6 +187,24 @@ function readFields(kind: number, reader: Reader): RecordFields {
       return { type: 'link', signer, under: readIds(reader), link: readKey(reader) };
     case recordKinds.entry:
       return { type: 'entry', signer, link: readKey(reader), proof: reader.bytes(signatureBytes) };
+    case recordKinds.floor:
+      return {
+        type: 'floor',
+        signer,
+        under: readIds(reader),
+        floor: reader.id(idBytes) as DocumentId,
+        piece: reader.varUint(),
+        pieces: reader.varUint(),
+        bytes: reader.bytes(reader.left),
+      };
+    case recordKinds.below:
+      return {
+        type: 'below',
+        signer,
+        under: readIds(reader),
+        floor: reader.id(idBytes) as DocumentId,
+        ids: readSome(reader, reader.left, () => reader.id(batchIdBytes) as BatchId),
+      };
     default:
       return { type: 'receipt', signer, under: readIds(reader) };
   }

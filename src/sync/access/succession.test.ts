@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { toBase64Url } from '../../base/bytes.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { rootOf } from './access.ts';
 import { Club, seedOf, type Device } from './club.model.ts';
@@ -190,7 +191,7 @@ describe('a proposed access list that leaves a device out', () => {
 
 describe('an invitation link opened on a device that already has the space', () => {
   const opened = (secret: Uint8Array, keyring: Keyring = club.keyringUnder(first)) =>
-    withLink(keyring, keyOf(secret, seedOf('new')), true);
+    withLink(nobleCrypto, keyring, keyOf(secret, seedOf('new')), true);
 
   test('[LOCK16] switches the device to its key once its access list is seen', () => {
     const keyring = opened(club.secretUnder(first, second));

@@ -26,7 +26,16 @@ import {
   type Root,
 } from './access.ts';
 import { bytesIn, keyOf, type Move } from './keyring.ts';
-import { isKeyOf, keptSeedOf, keyForDevice, keyForLink, rootIn, secretOf } from './key-rotation.ts';
+import {
+  isKeyOf,
+  isReadersSecret,
+  isWritersKeyOf,
+  keptSeedOf,
+  keyForDevice,
+  keyForLink,
+  rootIn,
+  secretOf,
+} from './key-rotation.ts';
 import type { Listed, AccessList, AccessRecord, PublicKey, Receipt } from './records.ts';
 
 export interface Holder {
@@ -48,6 +57,8 @@ export interface AccessTransition {
   readonly accessLists: readonly AccessList[];
   /** From a link. Without one, the access lists have the key. */
   readonly key?: Key;
+  /** A link that was opened on this device leads there. */
+  readonly isByLink?: boolean;
 }
 
 export interface Succession {
@@ -276,7 +287,7 @@ function undoes(theirs: readonly AccessList[], ours: readonly AccessList[]): boo
 }
 
 function byLink(
-  { crypto, keyring }: Holder,
+  { crypto, device, keyring }: Holder,
   own: AccessChain,
   lines: readonly AccessChain[],
 ): Partial<Succession> {
@@ -286,10 +297,11 @@ function byLink(
   const chain = lines.find(one => rootOf(firstOf(one)) === rootIn(secret));
   const accessList = chain?.find(one => isKeyOf(crypto, one, secret));
   if (chain === undefined || accessList === undefined) return {};
-  if (chain !== own) return { offer: { line: chain, accessLists: [accessList], key } };
-  return upTo(chain, under).includes(accessList)
-    ? { isInvitationOld: true }
-    : { follow: { line: chain, accessLists: [accessList], key } };
+  // A member who opens a reading link stays a writer, and takes the writers' key from the list.
+  const isWriter = isReadersSecret(secret) && isListed(accessList, device);
+  const transition = { line: chain, accessLists: [accessList], isByLink: true, ...(!isWriter && { key }) };
+  if (chain !== own) return { offer: transition };
+  return upTo(chain, under).includes(accessList) ? { isInvitationOld: true } : { follow: transition };
 }
 
 /** `accessLists`: all that are in force. */
@@ -326,7 +338,8 @@ export function moveOf(
     if (encrypted === undefined) seed = firstSecret && keptSeedOf(crypto, firstSecret);
     keys.push(opened);
   }
-  return { key: keyOf(secretOf(crypto, keys, rootOf(firstOf(chain))), seed), ...logIndex };
+  const isForWriters = keys.some((one, at) => isWritersKeyOf(crypto, accessLists[at] as AccessList, one));
+  return { key: keyOf(secretOf(crypto, keys, rootOf(firstOf(chain)), isForWriters), seed), ...logIndex };
 }
 
 /** A chain that was made from its first access list is never empty. */

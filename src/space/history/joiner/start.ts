@@ -37,6 +37,7 @@ export async function signCheckpoint(
   if (
     !isSound ||
     gate?.isBehind === true ||
+    replica.isReader ||
     gate?.mayWrite(device.deviceKey) === false ||
     accepts?.(port.log.clock) === false
   )

@@ -1,0 +1,102 @@
+/**
+ * The states from which a reader's documents begin (src/space/readers/SPEC.md). A writer publishes them in
+ * pieces, as sections of its log that only readers apply.
+ */
+import { concatBytes } from '../../base/bytes.ts';
+import { decode, readSome, Writer, type Reader } from '../../base/codec.ts';
+import { idBytes, type DocumentId, type ReplicaId } from '../../base/ids.ts';
+import { clockEntriesMax, counterMax } from '../../base/limits.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import type { BatchLog } from '../../sync/batch-log.ts';
+import { statesSection, type Batch, type Section } from '../../sync/batch.ts';
+import { span } from '../../sync/numbers.ts';
+import type { SavedDocuments } from '../documents/documents.ts';
+
+/** Leaves room for the rest of a batch. */
+export const pieceBytes = 384 * 1024;
+
+export function inPieces(bytes: Uint8Array): Uint8Array[] {
+  const count = Math.ceil(bytes.length / pieceBytes);
+  return span(0, count).map(piece => bytes.subarray(piece * pieceBytes, (piece + 1) * pieceBytes));
+}
+
+/** `clock`: the logs that have grown above the floor. `states` include all of those batches. */
+export function encodeStates(
+  floor: DocumentId,
+  clock: ReadonlyVectorClock,
+  states: SavedDocuments,
+): Section[] {
+  const writer = new Writer().varUint(clock.size);
+  for (const [name, count] of clock) writer.id(name).varUint(count);
+  for (const saved of [states.texts, states.documents]) {
+    writer.varUint(saved.size);
+    for (const [documentId, bytes] of saved) writer.id(documentId).varBytes(bytes);
+  }
+  return inPieces(writer.finish()).map((bytes, piece, { length }) => ({
+    documentId: floor,
+    kind: statesSection,
+    counters: 0,
+    operations: new Writer().varUint(piece).varUint(length).bytes(bytes).finish(),
+  }));
+}
+
+export interface PublishedStates {
+  readonly states: SavedDocuments;
+  /** The delivered batches that they may lack. */
+  readonly later: readonly Batch[];
+}
+
+/**
+ * For each publication that this delivered batch completes. `lacking`: memory no longer has a batch that it
+ * needs, so the log must be replayed.
+ */
+export function statesIn(batch: Batch, log: BatchLog): (PublishedStates | 'lacking' | 'malformed')[] {
+  return piecesIn(batch, log).flatMap(({ piece, pieces }, at, all) =>
+    piece + 1 === pieces ? assemble(batch, all.slice(0, at + 1), pieces, log) : [],
+  );
+}
+
+interface Piece {
+  readonly piece: number;
+  readonly pieces: number;
+  readonly bytes: Uint8Array;
+}
+
+function piecesIn({ body }: Batch, { floor }: BatchLog): Piece[] {
+  return (body.type === 'operations' ? body.sections : []).flatMap(({ kind, documentId, operations }) => {
+    if (kind !== statesSection || documentId !== floor?.hash) return [];
+    const read = decode(operations, reader => ({
+      piece: reader.varUint(),
+      pieces: reader.varUint(),
+      bytes: reader.bytes(reader.left),
+    }));
+    return read.ok ? read.value : [];
+  });
+}
+
+/** The pieces of one publication follow each other in their author's log. */
+function assemble(last: Batch, found: Piece[], count: number, log: BatchLog): ReturnType<typeof statesIn>[0] {
+  for (let batch: Batch | undefined = last; found.length < count;) {
+    if (batch.sequence <= (log.floor?.clock.get(batch.replicaId) ?? 0)) return 'malformed';
+    batch = batch.previous && log.get(batch.previous);
+    if (batch === undefined) return 'lacking';
+    found.unshift(...piecesIn(batch, log));
+  }
+  const read = decode(concatBytes(...found.slice(-count).map(({ bytes }) => bytes)), readStates);
+  if (!read.ok) return 'malformed';
+  const { grown, states } = read.value;
+  const from = log.firstBeyond(grown);
+  if (from < log.delivered.heldFrom) return 'lacking';
+  const later = span(from, log.delivered.length)
+    .map(logIndex => log.delivered.at(logIndex) as Batch)
+    .filter(({ replicaId, sequence }) => sequence >= (grown.get(replicaId) ?? 0));
+  return { states, later };
+}
+
+function readStates(reader: Reader) {
+  const readMap = <Key, Value>(most: number, read: () => Value) =>
+    new Map(readSome(reader, most, () => [reader.id(idBytes) as Key, read()] as const));
+  const grown = readMap<ReplicaId, number>(clockEntriesMax, () => reader.varUint(counterMax));
+  const readSaved = () => readMap<DocumentId, Uint8Array>(reader.left, () => reader.varBytes(reader.left));
+  return { grown, states: { texts: readSaved(), documents: readSaved() } };
+}

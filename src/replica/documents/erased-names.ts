@@ -1,0 +1,59 @@
+/**
+ * An erasure replaces deleted map keys and removed members of 2P-Sets by hashes (ERASE23). A device that was
+ * absent still uses the real ones, so its edits are matched with the hashes here.
+ */
+import { toHex, utf8 } from '../../base/bytes.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { contains } from '../../clocks/dotted-version-vector.ts';
+import type { Container } from '../../crdt/document/container.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { registerKind } from '../../crdt/document/kinds.ts';
+import type { ContainerId, DocumentBatch, Entry } from '../../crdt/document/messages.ts';
+import type { ClearableRegister } from '../../crdt/registers/clearable-register.ts';
+import type { MVSetOp } from '../../crdt/registers/messages.ts';
+import { valueKey, type Value } from '../../crdt/value.ts';
+
+/** Stored. No program's key begins so (src/space/values/slots.ts). */
+const prefix = '\0\0#';
+
+export const isErasedName = (value: Value): boolean => typeof value === 'string' && value.startsWith(prefix);
+
+export const erasedNameOf = (value: Value): string =>
+  isErasedName(value)
+    ? (value as string)
+    : prefix + toHex(nobleCrypto.hashParts('peerloom/erased', [utf8(valueKey(value))]).subarray(0, 12));
+
+/** The container that has the history of this one, under either name. Two carriers may name it differently. */
+export function counterpartOf(document: Document, { parent, key, kind }: ContainerId): Container | undefined {
+  if (parent === undefined) return document.containers;
+  const map = counterpartOf(document, parent);
+  const hash = erasedNameOf(key);
+  const name = map?.child(hash, kind)?.edited
+    ? hash
+    : key === hash
+      ? [...(map?.children.keys() ?? [])].find(one => erasedNameOf(one) === hash)
+      : key;
+  return name === undefined ? undefined : map?.child(name, kind);
+}
+
+/** For a batch that was refused, since it refers to what lies under another name. */
+export function withErasedNames(batch: DocumentBatch, document: Document): DocumentBatch {
+  const place = (id: ContainerId): ContainerId =>
+    counterpartOf(document, id)?.id ?? { ...id, parent: id.parent && place(id.parent) };
+  const translate = (entry: Entry): Entry => {
+    const container = place(entry.container);
+    const { parent, key } = container;
+    const isRewritten =
+      entry.type === 'edit' && container.kind === registerKind.code && key !== entry.container.key;
+    if (!isRewritten || !isErasedName(key) || parent === undefined) return { ...entry, container };
+    // A `set` wins over a concurrent deletion, so it keeps its key. What it has overwritten is gone.
+    const register = counterpartOf(document, parent)?.child(entry.container.key, registerKind.code);
+    const known = (register?.loadedLeaf as ClearableRegister | undefined)?.register.siblings.context;
+    const ops = (entry.ops as readonly MVSetOp[]).map(op => ({
+      ...op,
+      overwrites: op.overwrites.filter(dot => known !== undefined && contains(known, dot)),
+    }));
+    return { ...entry, container: { ...entry.container, parent }, ops };
+  };
+  return { ...batch, entries: batch.entries.map(translate) };
+}

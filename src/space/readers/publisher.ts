@@ -1,0 +1,185 @@
+/**
+ * What a writer adds to its log for readers (SPEC.md): the floor with the states from which they begin, later
+ * states of documents in which something was restored, and the ids below the floor that late batches name.
+ */
+import { toHex } from '../../base/bytes.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import type { BatchId } from '../../base/ids.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import { encodeStates, inPieces } from '../../replica/access/floor-states.ts';
+import type { Gate } from '../../replica/access/gate.ts';
+import type { Replica } from '../../replica/replica.ts';
+import { idsOf } from '../../sync/access/access.ts';
+import { encodeFloor, floorHashOf, type Floor, type FloorFields } from '../../sync/access/floor.ts';
+import { encodeRecord } from '../../sync/access/records.ts';
+import type { Batch } from '../../sync/batch.ts';
+import type { LogTail } from '../../sync/branches.ts';
+import { carriedRecords, latestNames } from '../erasure/carried-records.ts';
+import { LogReader } from '../reading/log-reader.ts';
+import { inSlices } from '../runtime/in-slices.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import { until } from '../until.ts';
+import { copyOf, readOmissions, Survey, writeOmissions, type Omissions } from './states.ts';
+
+/** In the floor's document: written after its first states. */
+const publishedKey = 'published';
+/** A record holds these. */
+const idsAtOnce = 8192;
+
+/** What readers lack. */
+export type Due =
+  | { readonly type: 'floor' | 'first-states' }
+  | { readonly type: 'more'; readonly ids: readonly BatchId[]; readonly documents: Omissions };
+
+/** It belongs to one replica. */
+export class Publisher {
+  readonly #runtime: SpaceRuntime;
+  readonly #replica: Replica;
+  readonly #gate: Gate;
+  readonly #signal: AbortSignal;
+  #survey: Survey | undefined;
+  /** For which floor the log has been searched, how far, and the ids below it that it names. */
+  #search: { readonly floor: Floor; to: number; readonly ids: Set<BatchId> } | undefined;
+
+  constructor(runtime: SpaceRuntime, gate: Gate) {
+    this.#runtime = runtime;
+    this.#replica = runtime.replica;
+    this.#gate = gate;
+    this.#signal = runtime.jobs.signal;
+  }
+
+  /** The log must have the floor's record, and so all that lies below it. */
+  async findDue(floor: Floor, record: Batch): Promise<Due | undefined> {
+    const { platform, keys, spaceId } = this.#runtime;
+    const { batchLog: log, erasurePort } = this.#replica;
+    const branches = [...log.forked.keys()].flatMap(author => log.branchesOf(author));
+    if (branches.some(({ name }) => (log.clock.get(name) ?? 0) > (floor.clock.get(name) ?? 0)))
+      return { type: 'floor' };
+    const index = this.#replica.document(floor.hash);
+    if (!index.root.has(publishedKey)) return { type: 'first-states' };
+    const ids = await this.#namedBelow(floor, record);
+    const omissions = readOmissions(index);
+    const { documents } = erasurePort;
+    if (this.#survey?.documents !== documents) this.#survey = new Survey(documents, spaceId, keys.storage);
+    if (omissions.size > 0) await inSlices(platform, this.#survey.prepare());
+    const outdated = omissions.size > 0 ? this.#survey.outdated(omissions) : [];
+    if (ids.length + outdated.length === 0) return undefined;
+    return { type: 'more', ids, documents: new Map(outdated.map(id => [id, omissions.get(id) ?? []])) };
+  }
+
+  /**
+   * A batch that knows the floor names only its heads. Late ones were delivered before its record, or are
+   * found as they arrive.
+   */
+  async #namedBelow(floor: Floor, record: Batch): Promise<BatchId[]> {
+    const { batchLog: log } = this.#replica;
+    await this.#replica.loadIndex();
+    const ranges: [from: number, to: number][] = [];
+    if (this.#search?.floor !== floor) {
+      const recordIndex = log.delivered.logIndexOf(record.id, record) ?? 0;
+      ranges.push([log.firstBeyond(floor.clock), recordIndex]);
+      this.#search = { floor, to: Math.max(recordIndex, log.delivered.heldFrom), ids: new Set() };
+    }
+    const search = this.#search;
+    const { length } = log.delivered;
+    const reader = new LogReader(this.#replica);
+    for (const [from, to] of [...ranges, [search.to, length] as const])
+      for await (const some of reader.stream(from, to))
+        for (const { batch } of some)
+          for (const id of floor.covers(batch) ? [] : batch.dependencies) {
+            const named = floor.ids.has(id) ? undefined : log.find(id);
+            if (named !== undefined && floor.covers(named)) search.ids.add(id);
+          }
+    search.to = length;
+    return [...search.ids].filter(id => !floor.ids.has(id));
+  }
+
+  /** Resolves with the number of bytes, once the disk has them. */
+  async publish(due: Due): Promise<number> {
+    const { driver } = this.#runtime;
+    const { floor } = this.#gate;
+    let bytes = 0;
+    if (due.type === 'floor' || floor === undefined) bytes = await this.#publishStates(undefined);
+    else if (due.type !== 'more') bytes = await this.#publishStates(floor);
+    else {
+      this.#signal.throwIfAborted();
+      for (let at = 0; at < due.ids.length; at += idsAtOnce) {
+        const ids = due.ids.slice(at, at + idsAtOnce);
+        driver.record(encodeRecord({ type: 'below', ...this.#signature, floor: floor.hash, ids }));
+      }
+      if (due.documents.size > 0) bytes = await this.#publishStates(floor, due.documents);
+    }
+    // The gate learns of our own records when they are signed.
+    await until(driver, () => this.#replica.status().keeping.type !== 'keeping', this.#signal);
+    return bytes;
+  }
+
+  get #signature() {
+    return {
+      signer: toHex(this.#runtime.platform.device.deviceKey),
+      under: idsOf(this.#gate.access.accessLists),
+    };
+  }
+
+  /** Without `floor`, it makes a new one where the logs now end. */
+  async #publishStates(floor: Floor | undefined, before?: Omissions): Promise<number> {
+    const { driver, keys, platform, spaceId } = this.#runtime;
+    const replica = this.#replica;
+    while (replica.isBatching) {
+      await until(driver, () => !replica.isBatching, this.#signal);
+      this.#signal.throwIfAborted();
+    }
+    const saved = replica.erasurePort.save();
+    const clock = new Map(replica.clock);
+    const fields = floor?.fields ?? this.#floorFields();
+    const carried = floor ? [] : this.#recordsForReaders();
+
+    const copy = await inSlices(platform, copyOf(saved, replica.replicaId));
+    const { states, omissions } = await inSlices(
+      platform,
+      new Survey(copy, spaceId, keys.storage).hide(before),
+    );
+    // A state that readers refuse would leave them with nothing, and no writer would notice.
+    await inSlices(platform, copyOf(states, replica.replicaId));
+    this.#signal.throwIfAborted();
+
+    const encoded = encodeFloor(fields);
+    const hash = floorHashOf(nobleCrypto, encoded);
+    for (const record of carried) driver.record(record);
+    for (const [piece, bytes] of floor ? [] : inPieces(encoded).entries()) {
+      const pieces = inPieces(encoded).length;
+      driver.record(encodeRecord({ type: 'floor', ...this.#signature, floor: hash, piece, pieces, bytes }));
+    }
+    const sections = encodeStates(hash, floor ? grownAbove(floor, clock) : new Map(), states);
+    replica.automatically(() => {
+      replica.erasurePort.addSections(sections);
+      // These come last, so that a crash in between leaves the states due.
+      for (const edit of writeOmissions(replica.document(hash), omissions)) driver.transact(hash, edit);
+      driver.transact(hash, ({ root }) => void root.set(publishedKey, true));
+    });
+    return sections.reduce((sum, { operations }) => sum + operations.length, 0);
+  }
+
+  #floorFields(): FloorFields {
+    const replica = this.#replica;
+    const { batchLog: log } = replica;
+    const logs = [...log.clock].map(([name, count]) => {
+      const tail = log.tailOf(name) as LogTail;
+      const deviceKey = replica.keyOf(log.authorOf(name)) as Uint8Array;
+      return { name, count, ...tail, deviceKey, isHead: log.frontier.has(tail.id) };
+    });
+    return { logs, forked: [...log.forked.keys()], isCompacted: replica.history?.isCompacted === true };
+  }
+
+  /** Who may write, and what they are called. */
+  #recordsForReaders() {
+    const { history, delivered } = this.#replica;
+    const gate = this.#gate;
+    const access = gate.records.filter(({ type }) => type !== 'floor' && type !== 'below');
+    const names = latestNames(gate, [...(history?.records ?? []), ...(delivered.inMemory?.() ?? [])]);
+    return carriedRecords([...access.map(({ batch }) => batch), ...names]);
+  }
+}
+
+const grownAbove = (floor: Floor, clock: ReadonlyVectorClock): ReadonlyVectorClock =>
+  new Map([...clock].filter(([name, count]) => count > (floor.clock.get(name) ?? 0)));

@@ -1,0 +1,125 @@
+/**
+ * The **floor** of an access list: where each log ended when its reading link was made. Readers get no batch
+ * from below it. Their logs begin there, and their documents begin as **states** without deleted content
+ * (src/space/readers/SPEC.md). docs/protocols/floor.md has the bytes.
+ */
+import { concatBytes, toHex } from '../../base/bytes.ts';
+import { decode, readSome, Writer } from '../../base/codec.ts';
+import { batchIdBytes, idBytes, type BatchId, type DocumentId, type ReplicaId } from '../../base/ids.ts';
+import { clockEntriesMax, counterMax } from '../../base/limits.ts';
+import type { Crypto } from '../../base/ports.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import type { LogTail, Numbered } from '../branches.ts';
+import { keyBytes } from './grants.ts';
+import type { AccessRecord } from './records.ts';
+
+export interface FloorLog extends LogTail {
+  /** Its name in clocks, so it may be a branch. */
+  readonly name: ReplicaId;
+  readonly count: number;
+  readonly deviceKey: Uint8Array;
+  /** Nothing below the floor builds on its last batch. */
+  readonly isHead: boolean;
+}
+
+export interface FloorFields {
+  readonly logs: readonly FloorLog[];
+  /** The authors whose logs have forked. Readers get none of their batches. */
+  readonly forked: readonly ReplicaId[];
+  /** The record that says so may lie below the floor (PACK9). */
+  readonly isCompacted: boolean;
+}
+
+export class Floor {
+  /** Also names the document in which writers record what the states leave out. */
+  readonly hash: DocumentId;
+  readonly fields: FloorFields;
+  readonly clock: ReadonlyVectorClock;
+  /** How many batches lie below it. */
+  readonly size: number;
+  /**
+   * The batches below it that others build on. All ids would give the content away: a batch often holds one
+   * key, and its id is its hash.
+   */
+  readonly ids: Set<BatchId>;
+  readonly #forked: ReadonlySet<ReplicaId>;
+
+  constructor(hash: DocumentId, fields: FloorFields) {
+    this.hash = hash;
+    this.fields = fields;
+    this.clock = new Map(fields.logs.map(({ name, count }) => [name, count]));
+    this.size = fields.logs.reduce((sum, { count }) => sum + count, 0);
+    this.ids = new Set(fields.logs.map(({ id }) => id));
+    this.#forked = new Set(fields.forked);
+  }
+
+  covers({ replicaId, sequence }: Numbered): boolean {
+    return sequence < (this.clock.get(replicaId) ?? 0) || this.#forked.has(replicaId);
+  }
+}
+
+export const floorHashOf = (crypto: Crypto, bytes: Uint8Array): DocumentId =>
+  toHex(crypto.hashParts('peerloom/floor', [bytes]).subarray(0, idBytes)) as DocumentId;
+
+export function encodeFloor({ logs, forked, isCompacted }: FloorFields): Uint8Array {
+  const writer = new Writer().byte(Number(isCompacted)).varUint(logs.length);
+  for (const { name, count, id, nextCounter, deviceKey, isHead } of logs)
+    writer.id(name).varUint(count).id(id).varUint(nextCounter).bytes(deviceKey).byte(Number(isHead));
+  writer.varUint(forked.length);
+  for (const author of forked) writer.id(author);
+  return writer.finish();
+}
+
+function decodeFloor(bytes: Uint8Array): FloorFields | undefined {
+  const read = decode(bytes, reader => {
+    const isCompacted = reader.varUint(1) === 1;
+    const logs = readSome(reader, clockEntriesMax, () => ({
+      name: reader.id(idBytes) as ReplicaId,
+      count: reader.varUint(counterMax) || reader.fail('an empty log'),
+      id: reader.id(batchIdBytes) as BatchId,
+      nextCounter: reader.varUint(counterMax),
+      deviceKey: reader.bytes(keyBytes),
+      isHead: reader.varUint(1) === 1,
+    }));
+    if (new Set(logs.map(({ name }) => name)).size < logs.length) reader.fail('repeated logs');
+    const forked = readSome(reader, clockEntriesMax, () => reader.id(idBytes) as ReplicaId);
+    return { isCompacted, logs, forked };
+  });
+  return read.ok ? read.value : undefined;
+}
+
+/** Gathers floors from valid records, in any order. */
+export class Floors {
+  /** Of several, the one with the most batches below it. Every device with the same records agrees. */
+  inForce: Floor | undefined;
+  readonly #crypto: Crypto;
+  /** By floor: its pieces so far, by their numbers. */
+  readonly #pieces = new Map<DocumentId, Map<number, Uint8Array>>();
+  /** By floor: the ids that writers have added. */
+  readonly #named = new Map<DocumentId, BatchId[]>();
+
+  constructor(crypto: Crypto) {
+    this.#crypto = crypto;
+  }
+
+  add(record: AccessRecord): void {
+    if (record.type === 'floor') this.#addPiece(record);
+    else if (record.type === 'below')
+      this.#named.set(record.floor, [...(this.#named.get(record.floor) ?? []), ...record.ids]);
+    else return;
+    if (record.floor !== this.inForce?.hash) return;
+    for (const id of this.#named.get(record.floor) ?? []) this.inForce.ids.add(id);
+  }
+
+  #addPiece({ floor: hash, piece, pieces, bytes }: Extract<AccessRecord, { type: 'floor' }>): void {
+    const found = this.#pieces.get(hash) ?? new Map<number, Uint8Array>();
+    this.#pieces.set(hash, found.set(piece, bytes));
+    if (found.size !== pieces) return;
+    const whole = concatBytes(...[...found].sort(([a], [b]) => a - b).map(([, one]) => one));
+    const fields = floorHashOf(this.#crypto, whole) === hash ? decodeFloor(whole) : undefined;
+    if (fields === undefined) return;
+    const floor = new Floor(hash, fields);
+    const { size = -1, hash: other = '' } = this.inForce ?? {};
+    if (floor.size > size || (floor.size === size && hash < other)) this.inForce = floor;
+  }
+}

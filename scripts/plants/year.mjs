@@ -3,6 +3,7 @@ const HANDOVER = 'src/space/mailbox/key-handover.ts';
 const GUEST_SHEET = 'src/guests/members/sheet.ts';
 const RULES = 'src/services/bookings/sheet-rules.ts';
 const SUBMITTER = 'src/services/bookings/sheet-submitter.ts';
+const READERS_STATES = 'src/space/readers/states.ts';
 const PROMISES = 'src/space/mailbox/promises.ts';
 /** A seed takes seconds, so each test starts its search at one that is known to find the bug. */
 const plant = (name, fromSeed, says, file, ...edits) => ({ name, area: 'year', fromSeed, says, file, edits });
@@ -298,6 +299,21 @@ const plants = [
     'removed.includes(one)',
     'false',
   ]),
+  plant(
+    'past-for-readers',
+    0,
+    'the readers’ mailbox gets what lies below the floor',
+    'src/space/mailbox/readers-mailbox.ts',
+    ['gate.floor?.clock.get(name) ?? 0', '0'],
+  ),
+  plant('trash-for-readers', 0, 'readers’ states keep what is deleted', READERS_STATES, [
+    'for (const one of chosen) one.hide();',
+    '',
+  ]),
+  plant('restored-stays-hidden', 0, 'what is restored never reaches readers', READERS_STATES, [
+    '!omitted.every(digest => digests.has(digest))',
+    'false',
+  ]),
 ];
 
 /** The bugs that one short act finds. The others are sought in whole years. */
@@ -311,6 +327,7 @@ const foundByAct = {
   season: ['window-hides-bookings', 'one-clock-expires', 'release-ignored'],
   potluck: ['private-reply-shared', 'waiting-guest-submitted', 'promotion-renamed'],
   rules: ['limit-ignored', 'removed-stays-listed'],
+  readers: ['past-for-readers', 'trash-for-readers', 'restored-stays-hidden'],
   arrival: ['promise-acknowledged', 'words-not-salvaged'],
 };
 

@@ -17,7 +17,7 @@ import { eventually } from './violation.ts';
 import { VirtualWorld } from './world.ts';
 
 const weights = { edit: 24, away: 2, back: 2, link: 2, reload: 2, newLink: 1, erase: 1, compact: 1, copy: 1 };
-const stepCount = 70;
+const stepCount = 40;
 
 interface Step {
   readonly kind: keyof typeof weights;
@@ -189,12 +189,18 @@ class Committee {
     assert(link !== undefined, 'one access list is in force');
     if (this.#secrets !== undefined) return link;
     const shown = new Set(markedIn(shownBy(program)));
+    const clock = new Map(device.runtime.replica.clock);
     this.#shown.clear();
     this.#noteShown();
     await this.#world.sleep(0);
     const stored = markedIn(await diskOf(device));
     // The disk may have got a word after the link was made.
     for (const word of markedIn(shownBy(program))) shown.add(word);
+    // A late batch may name a key that Ana has deleted too (see the limits in the SPEC).
+    for (const { device: other } of this.#writers)
+      for (const { bytes } of other.runtime.replica.storedBeyond(clock))
+        for (const word of markedIn(new TextDecoder('latin1').decode(bytes)))
+          if (other !== device) shown.add(word);
     this.#secrets = stored.filter(word => !shown.has(word));
     return link;
   }

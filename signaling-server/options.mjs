@@ -320,6 +320,10 @@ export function readOptions(args, env) {
 /** @param {string} location */
 export const isDatabaseUrl = location => /^postgres(?:ql)?:\/\//i.test(location);
 
+/** As in `pg`, a user may be followed by no host: `postgres://USER@/DATABASE?host=SOCKET`. */
+const withHost = location => (URL.canParse(location) ? location : location.replace('@/', `@${noHost}/`));
+const noHost = '___none___';
+
 /**
  * Why this is no mailbox store, as a sentence without its subject. It never repeats a password.
  * @param {string} location
@@ -328,7 +332,7 @@ export const isDatabaseUrl = location => /^postgres(?:ql)?:\/\//i.test(location)
 export function locationProblem(location) {
   if (location === '' || location.startsWith('--')) return 'needs a folder.';
   if (isDatabaseUrl(location))
-    return URL.canParse(location) && !location.includes('#')
+    return URL.canParse(withHost(location)) && !location.includes('#')
       ? undefined
       : 'needs an address such as postgres://USER:PASSWORD@HOST:5432/DATABASE. Percent-encode signs in the password, such as # as %23.';
   // Otherwise a mistyped address would become a folder, on a disk that may not last.
@@ -343,8 +347,10 @@ export function locationProblem(location) {
  */
 export function shownLocation(location) {
   if (!isDatabaseUrl(location)) return location;
-  const { protocol, host, pathname } = new URL(location);
-  return `${protocol}//${host}${pathname}`;
+  const { protocol, host, pathname, search, username } = new URL(withHost(location));
+  // After a "/" or "?" in a password that was not encoded, its parts pass for the port and the database.
+  if (pathname.includes('@') || (username === '' && /^[^=]*@/.test(search))) return `${protocol}//…`;
+  return `${protocol}//${host === noHost ? '' : host}${pathname}`;
 }
 
 function isNatsUrl(text) {

@@ -116,10 +116,10 @@ export type MailboxParts = Pick<RelaySettings, 'metrics' | 'limits' | 'nowMs'> &
   readonly bus?: Cluster['bus'] | undefined;
 };
 
-/** Marks by which processes recognise a shared store. Both resolve to false if the store fails. */
+/** Marks by which processes recognise a shared store. Both resolve to undefined if the store fails. */
 export interface StoreMarkers {
-  leaveMarker(id: string): Promise<boolean>;
-  hasMarker(id: string): Promise<boolean>;
+  leaveMarker(id: string): Promise<true | undefined>;
+  hasMarker(id: string): Promise<boolean | undefined>;
 }
 
 export interface StoreSettings {

@@ -16,6 +16,7 @@ import { fileMailboxKeysOf, mailboxKeysOf } from '../../src/services/mailbox/key
 import { Harness } from '../harness.ts';
 import type { ServerLimits } from '../limits/limits.mjs';
 import { runMailboxesCommand } from './command.ts';
+import { copyStore } from './copy.ts';
 import { openStore, storeAt } from './location.ts';
 import { Mailboxes } from './mailboxes.ts';
 import {
@@ -171,11 +172,46 @@ describeStores(postgres, newStore => {
     expect(await peerloom(['copy', shared, location])).toEqual(saying(1, 'it has mailboxes already'));
   });
 
+  test.for(['replaced', 'blocked'])(
+    'a large mailbox is copied in pages, and as of one moment if its first part is %s meanwhile',
+    { tags: 'rest', timeout: 60_000 },
+    async change => {
+      const ana = new Uploader(port);
+      for (let count = 0; count < 12; count++) await ana.put(randomBytes(768 * 1024));
+      const target = await newStore();
+      const [from, to] = [await storeAt(location, 'source'), await storeAt(target, 'target')];
+      const read = from.read.bind(from);
+      const partsRead: number[] = [];
+      from.read = async (name, choose) => {
+        const parts = await read(name, choose);
+        if (typeof parts === 'string') return parts;
+        if (partsRead.push(parts.filter(({ bytes }) => bytes).length) !== 2) return parts;
+        if (change === 'blocked') await from.block(name);
+        else await ana.put(randomBytes(100), { replaces: [parts[0]!.id] });
+        return parts;
+      };
+      await copyStore(from, to, expect.fail as () => void).finally(() =>
+        Promise.all([from.close(), to.close()]),
+      );
+      expect(Math.max(...partsRead)).toBe(5);
+      const copy = ana.at(await host(target));
+      if (change === 'blocked') await expect(copy.ids()).rejects.toThrow('blocked');
+      else expect(await copy.ids()).toEqual(await ana.ids());
+      expect(await peerloom(['usage'], target)).toEqual(await peerloom(['usage'], location));
+    },
+  );
+
   test('a copy that is interrupted is never served', async () => {
     const target = await newStore();
     const store = await storeAt(target, 'target');
     async function* mailboxes() {
-      yield await Promise.resolve({ name: '00'.repeat(32), visitedMs: 0, isBlocked: true, parts: [] });
+      yield await Promise.resolve({
+        name: '00'.repeat(32),
+        visitedMs: 0,
+        isBlocked: true,
+        parts: [],
+        drops: [],
+      });
       throw new Error('interrupted');
     }
     await expect(store.fill(new Map(), mailboxes())).rejects.toThrow('interrupted');

@@ -33,10 +33,10 @@ import {
   settingKeys,
   type DurableStore,
   type MailboxEntry,
+  type MailboxPage,
   type OnUnreadable,
   type SettingKey,
   type StoredPart,
-  type WholePart,
 } from './store.ts';
 
 /** A mailbox's folder, or the empty file that blocks it. */
@@ -217,7 +217,7 @@ export class MailboxFolder extends SerialStore implements DurableStore {
 
   async fill(
     settings: ReadonlyMap<SettingKey, Uint8Array>,
-    mailboxes: AsyncIterable<MailboxEntry<WholePart>>,
+    pages: AsyncIterable<MailboxPage>,
   ): Promise<void> {
     const root = this.#root;
     const write = (file: string, bytes: Uint8Array) => writeDurably(file, `${file}.new`, bytes);
@@ -230,12 +230,14 @@ export class MailboxFolder extends SerialStore implements DurableStore {
     if (others.length > 0) throw new Error('it holds other files. Name a new or an empty folder.');
     await write(join(root, unfinishedFile), new Uint8Array());
     for (const [key, value] of settings) await write(join(root, key), value);
-    for await (const { name, visitedMs, isBlocked, parts } of mailboxes) {
+    for await (const { name, visitedMs, isBlocked, parts, drops } of pages) {
       if (isBlocked) {
         await write(this.#blockOf(name), new Uint8Array());
+        await this.#remove(name);
         continue;
       }
       await mkdir(join(root, name), { recursive: true, mode: 0o700 });
+      await this.drop(name, drops);
       for (const part of parts) await write(join(root, name, fileOf(part)), part.bytes);
       await this.visit(name, visitedMs);
     }

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { rmSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -159,13 +160,7 @@ describeStores(usePostgres(), newStore => {
     expect(await ana.put(kB(400))).toBe('stored');
     expect(await ana.put(kB(100))).toBe('address-full');
     await expect(ana.fetch()).rejects.toThrow('rate');
-    const plain = globalThis.fetch;
-    const forwarded = vi
-      .spyOn(globalThis, 'fetch')
-      .mockImplementation((url, init) =>
-        plain(url, { ...init, headers: { 'x-forwarded-for': '192.0.2.7' } }),
-      );
-    expect(await ana.put(kB(400)).finally(() => forwarded.mockRestore())).toBe('stored');
+    expect(await ana.from('192.0.2.7').put(kB(400))).toBe('stored');
   });
 
   test('[MAIL5] a mailbox expires after 60 days without a visit, and a mere look is none', async () => {
@@ -192,7 +187,17 @@ describeStores(usePostgres(), newStore => {
   test('a repeated refusal is logged once, with the limit behind it', async () => {
     const ana = new Uploader(await host({ mailboxMegabytes: 1 }));
     for (let count = 0; count < 3; count++) await ana.put(kB(600));
-    expect(warn.mock.calls).toEqual([[expect.stringContaining('mailbox-full. --limit mailboxMegabytes=')]]);
+    expect(warn.mock.calls).toEqual([
+      [expect.stringContaining('mailbox-full. The limit is mailboxMegabytes=1.')],
+    ]);
+  });
+
+  test('a part one byte over its limit is too large, and the log offers no option for it', async () => {
+    const ana = new Uploader(await host());
+    expect(await ana.put(randomBytes(768 * 1024 + 1))).toBe('too-large');
+    expect(await ana.put(randomBytes(48 * 1024 + 1), { isLock: true })).toBe('too-large');
+    expect(await ana.put(kB(768))).toBe('stored');
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/too-large.*786432.*No option/)]]);
   });
 
   test('two processes on one store serve the same mailboxes, and learn of each other’s bytes', async () => {
@@ -266,6 +271,45 @@ describe('only in a folder', () => {
     expect([status, stderr]).toEqual([1, expect.stringContaining(`can’t keep mailboxes in ${file}`)]);
   });
 
+  test('the log names the number of parts, the rate or the memory, whichever has refused', async () => {
+    const ana = new Uploader(await host());
+    await ana.put(kB(1));
+    for (let number = 2; number <= 4096; number++) {
+      const file = `${String(number)}-${String(number).padStart(32, '0')}-${ana.owner}-${'0'.repeat(12)}-1.part`;
+      writeFileSync(join(location, nameOf(ana), file), '');
+    }
+    expect(await ana.put(kB(1))).toBe('mailbox-full');
+    for (const limits of [{ mailboxBytesBurst: 1 }, { mailboxBufferedBytes: 1 }])
+      expect(await new Uploader(await host(limits)).put(kB(1))).toBe('rate');
+    expect(warn.mock.calls.flat()).toEqual([
+      expect.stringContaining('mailbox-full. A mailbox holds 4096 parts. No option'),
+      expect.stringContaining('rate. The limit is mailboxBytesBurst=1 or'),
+      expect.stringContaining('rate. The limit is mailboxBufferedBytes=1.'),
+    ]);
+  });
+
+  test('a connection that drops with answers queued frees their memory', { tags: 'rest' }, async () => {
+    const port = await host({ mailboxBufferedBytes: 48 * 1024 * 1024 });
+    const ana = new Uploader(port);
+    for (const part of [kB(768), kB(768)]) await ana.put(part);
+    const body = encodeRequest({
+      type: 'fetch',
+      token: ana.token,
+      isVisit: true,
+      wantsBytes: true,
+      known: [],
+    });
+    const head = `POST /mailbox?protocol=2 HTTP/1.1\r\nHost: localhost\r\nContent-Length: ${String(body.length)}\r\n\r\n`;
+    const socket = connect(port, '127.0.0.1').pause();
+    for (let count = 0; count < 40; count++) socket.write(Buffer.concat([Buffer.from(head), body]));
+    await vi.waitFor(
+      () => expect(warn).toHaveBeenCalledWith(expect.stringContaining('BufferedBytes')),
+      30_000,
+    );
+    socket.destroy();
+    await vi.waitFor(() => Promise.all(Array.from({ length: 14 }, () => ana.fetch())), 10_000);
+  });
+
   test('[MAIL2] a disk that refuses is reported', async () => {
     const ana = new Uploader(await host());
     await ana.put(kB(1));
@@ -303,6 +347,8 @@ describe('only in a folder', () => {
 test.for([
   ['postgres://loom:secret@db.example.org/loom', undefined],
   ['postgresql:///loom?host=/run/postgresql', undefined],
+  ['postgres://loom:secret@/loom?host=/run/postgresql', undefined],
+  ['postgres://loom:5/secret@db.example.org/loom', undefined],
   ['postgres://loom:sec#ret@db.example.org/loom', 'Percent-encode'],
   ['postgres://loom:sec/ret@db.example.org/loom', 'Percent-encode'],
   ['postgres:/loom:secret@db.example.org/loom', 'begins with postgres://'],

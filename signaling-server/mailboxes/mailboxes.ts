@@ -6,6 +6,7 @@ import { createPublicKey, verify } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fromHex } from '../../src/base/bytes.ts';
+import { mailboxAccessBytesMax, mailboxPartBytesMax, mailboxPartsMax } from '../../src/base/limits.ts';
 import { protocolVersion } from '../../src/base/protocol-version.ts';
 import { TokenBuckets } from '../../src/base/token-buckets.ts';
 import { isWeakKey } from '../../src/base/weak-keys.ts';
@@ -34,6 +35,8 @@ import { DatabaseFailure, hashing, type Choose, type Decide, type MailboxStore }
 import { deltaOf, digestOf } from '../../src/services/mailbox/list-delta.ts';
 import { Watchers } from './watchers.ts';
 import type { MailboxHealth } from '../http/endpoints.ts';
+import { onceOver } from '../http/open-responses.ts';
+import type { ServerLimits } from '../limits/limits.mjs';
 
 const megabyte = 1024 * 1024;
 const dayMs = 24 * 3_600_000;
@@ -53,21 +56,23 @@ const statuses: Readonly<Record<Refusal, number>> = {
   'address-full': 507,
   'host-full': 507,
 };
-/** The limit behind a refusal, as `--limit` names it. */
-const limitNames: Readonly<Partial<Record<Refusal, string>>> = {
-  rate: 'mailboxBytesPerSecond',
-  'mailbox-full': 'mailboxMegabytes',
-  'address-full': 'mailboxMegabytesPerAddress',
-  'host-full': 'mailboxMegabytesInAll',
+/** The limits behind a refusal, as `--limit` names them. */
+const limitNames: Readonly<Partial<Record<Refusal, readonly (keyof ServerLimits)[]>>> = {
+  'mailbox-full': ['mailboxMegabytes'],
+  'address-full': ['mailboxMegabytesPerAddress'],
+  'host-full': ['mailboxMegabytesInAll'],
 };
+const tooLarge = `A part holds ${String(mailboxPartBytesMax)} bytes, and an access part ${String(mailboxAccessBytesMax)}. No option changes that.`;
+const tooMany = `A mailbox holds ${String(mailboxPartsMax)} parts. No option changes that.`;
 /** Anybody can ask for the server's health, so the store is asked no more often than this. */
 const probeEveryMs = 1000;
 /** A balancer would take a process out whose health check waits for a frozen database. */
 const probeWaitMs = 500;
-const refused = (reason: Refusal): Answer => ({ type: 'refused', reason });
+/** A probe that has taken this long counts as failed until it ends. */
+const probeLateMs = 3000;
 
-/** Reserves bytes of memory and of the caller's rate for the rest of the request. False: over a limit. */
-type Spend = (bytes: number) => boolean;
+/** Reserves bytes of memory and of the caller's rate for the rest of the request. Over a limit, it returns the log's advice. */
+type Spend = (bytes: number) => string | undefined;
 
 /** Only the code: a system error's message has the path, and with it a mailbox's name. */
 const codeOf = (error: unknown): string => (error as NodeJS.ErrnoException).code ?? 'unknown error';
@@ -83,13 +88,14 @@ export class Mailboxes implements MailboxHost {
   readonly #rate: TokenBuckets;
   readonly #log: Log;
   /** The probe under way. */
-  #probing: Promise<void> | undefined;
-  /** The last probe that has ended. */
+  #probing: { readonly sinceMs: number; readonly ended: Promise<void> } | undefined;
+  /** The last probe that has ended. A failed request voids a probe that has passed. */
   #probed: { readonly atMs: number; readonly failure: string | undefined } | undefined;
   #bufferedBytes = 0;
   /** By address. Uploads may be slow, so one address could otherwise hold all of the memory. */
   readonly #bufferedBytesOf = new Map<string, number>();
-  #sweeping: NodeJS.Timeout | undefined;
+  #sweepTimer: NodeJS.Timeout | undefined;
+  #isClosed = false;
 
   constructor(store: MailboxStore, parts: MailboxParts, wallMs = () => Date.now(), isSigned = verifyEd25519) {
     const { mailboxBytesBurst: burst, mailboxBytesPerSecond: perSecond, addresses } = parts.limits;
@@ -106,36 +112,41 @@ export class Mailboxes implements MailboxHost {
   static async open(location: string, parts: MailboxParts): Promise<Mailboxes> {
     const store = await openStore(location);
     const mailboxes = new Mailboxes(store, parts);
-    const failed = (error: unknown): false => {
-      mailboxes.#storeFailed(error);
-      return false;
-    };
+    const failed = (error: unknown): undefined => void mailboxes.#storeFailed(error);
     mailboxes.shared = {
-      leaveMarker: id => store.leaveMarker(id).then(() => true, failed),
+      leaveMarker: id => store.leaveMarker(id).then(() => true as const, failed),
       hasMarker: id => store.hasMarker(id).catch(failed),
       once: (key, make) => store.once(key, make),
     };
-    const sweep = (): void => void mailboxes.sweep().catch(failed);
+    let sweeping: Promise<void> | undefined;
+    const sweep = (): void => {
+      sweeping ??= mailboxes
+        .sweep()
+        .catch(failed)
+        .finally(() => (sweeping = undefined));
+    };
     sweep();
-    mailboxes.#sweeping = setInterval(sweep, parts.limits.mailboxSweepMs).unref();
+    mailboxes.#sweepTimer = setInterval(sweep, parts.limits.mailboxSweepMs).unref();
     // Logs a full disk, or a database that is away.
     await mailboxes.health();
     return mailboxes;
   }
 
   close(): Promise<void> {
-    clearInterval(this.#sweeping);
+    this.#isClosed = true;
+    clearInterval(this.#sweepTimer);
     return this.#store.close();
   }
 
   async health(): Promise<MailboxHealth> {
     const { limits, nowMs } = this.#parts;
     if (this.#probed === undefined || nowMs() - this.#probed.atMs >= probeEveryMs) {
-      this.#probing ??= this.#probe().finally(() => (this.#probing = undefined));
-      await Promise.race([this.#probing, wait(probeWaitMs, undefined, { ref: false })]);
+      this.#probing ??= { sinceMs: nowMs(), ended: this.#probe().finally(() => (this.#probing = undefined)) };
+      await Promise.race([this.#probing.ended, wait(probeWaitMs, undefined, { ref: false })]);
     }
+    const isLate = this.#probing !== undefined && nowMs() - this.#probing.sinceMs >= probeLateMs;
     return {
-      failure: this.#probed === undefined ? 'no answer yet' : this.#probed.failure,
+      failure: this.#probed?.failure ?? (this.#probed === undefined || isLate ? 'no answer yet' : undefined),
       bytes: this.#store.usedBytes,
       bytesMax: limits.mailboxMegabytesInAll * megabyte,
     };
@@ -158,22 +169,23 @@ export class Mailboxes implements MailboxHost {
     }
     const { limits, nowMs } = this.#parts;
     let spent = 0;
-    let isMemoryFull = false;
-    const closed = new Promise(resolve => response.once('close', resolve));
+    const over = new Promise<void>(resolve => onceOver(response, resolve));
     const spend: Spend = bytes => {
       const hasHalf = (this.#bufferedBytesOf.get(address) ?? 0) - spent > limits.mailboxBufferedBytes / 2;
-      isMemoryFull = hasHalf || this.#bufferedBytes + bytes > limits.mailboxBufferedBytes;
-      if (isMemoryFull || this.#rate.take(address, bytes, nowMs()) > 0) return false;
+      if (hasHalf || this.#bufferedBytes + bytes > limits.mailboxBufferedBytes)
+        return this.#adviceOn(['mailboxBufferedBytes']);
+      if (this.#rate.take(address, bytes, nowMs()) > 0)
+        return this.#adviceOn(['mailboxBytesBurst', 'mailboxBytesPerSecond']);
       this.#buffer(address, bytes);
       spent += bytes;
-      return true;
+      return undefined;
     };
     const answer = await this.#receive(request, address, spend).catch((error: unknown) => {
+      if (this.#probed?.failure === undefined) this.#probed = undefined;
       this.#storeFailed(error);
-      return refused('disk');
+      return this.#refuse('disk');
     });
     const body = encodeAnswer(answer);
-    if (answer.type === 'refused') this.#refused(answer.reason, isMemoryFull);
     response.writeHead(answer.type === 'refused' ? statuses[answer.reason] : 200, {
       'content-type': 'application/octet-stream',
       'content-length': body.length,
@@ -183,7 +195,7 @@ export class Mailboxes implements MailboxHost {
       'access-control-expose-headers': `${fileLimitHeader}, ${keptDaysHeader}, ${limitHeader}`,
     });
     response.end(body);
-    await closed;
+    await over;
     this.#buffer(address, -spent);
   }
 
@@ -194,55 +206,71 @@ export class Mailboxes implements MailboxHost {
     else this.#bufferedBytesOf.delete(address);
   }
 
-  #refused(reason: Refusal, isMemoryFull: boolean): void {
+  #adviceOn(names: readonly (keyof ServerLimits)[]): string {
+    const values = names.map(name => `${name}=${String(this.#parts.limits[name])}`);
+    return `The limit is ${values.join(' or ')}. --limit NAME=NUMBER raises it.`;
+  }
+
+  /** Counts and logs the refusal. `advice`: by default, on the limit that `reason` stands for. */
+  #refuse(reason: Refusal, advice?: string): Answer {
     this.#parts.metrics.add('requestsRefused', `mailbox: ${reason}`);
+    const names = limitNames[reason];
+    const sentences = [
+      `A mailbox request was refused: ${reason}.`,
+      advice ?? (names && this.#adviceOn(names)),
+    ];
     // A device that has not seen an access part fetches it and continues. A disk error has its own log line.
-    if (reason === 'unseen-lock' || reason === 'disk') return;
-    const limit = isMemoryFull ? 'mailboxBufferedBytes' : limitNames[reason];
-    this.#log(
-      `A mailbox request was refused: ${reason}.${limit === undefined ? '' : ` --limit ${limit}=NUMBER raises that limit.`}`,
-    );
+    if (reason !== 'unseen-lock' && reason !== 'disk') this.#log(sentences.join(' ').trimEnd());
+    return { type: 'refused', reason };
   }
   /** Returns the error's code. */
   #storeFailed(error: unknown): string {
-    const medium = error instanceof DatabaseFailure ? 'database' : 'disk';
+    const code = codeOf(error);
+    if (this.#isClosed) return code;
     this.#parts.metrics.add('failures', 'mailboxes');
-    this.#log(`The mailboxes’ ${medium} has failed: ${codeOf(error)}.`);
-    return codeOf(error);
+    if (error instanceof DatabaseFailure)
+      this.#log(`The mailboxes’ database has failed (${code}): ${error.message}`, code);
+    else this.#log(`The mailboxes’ disk has failed: ${code}.`);
+    return code;
   }
 
   async #receive(message: IncomingMessage, address: string, spend: Spend): Promise<Answer> {
     const length = Number(message.headers['content-length'] ?? requestBytesMax);
-    if (length > requestBytesMax) return refused('too-large');
-    if (!spend(Math.max(length, requestCostMin))) return refused('rate');
-    return this.answer(await bodyOf(message, length), address, spend);
+    if (length > requestBytesMax) return this.#refuse('too-large', tooLarge);
+    const advice = spend(Math.max(length, requestCostMin));
+    if (advice !== undefined) return this.#refuse('rate', advice);
+    const body = await bodyOf(message, length);
+    if (message.complete) return this.answer(body, address, spend);
+    return this.#refuse('malformed', 'Its body broke off, was too long, or took longer than requestMs.');
   }
 
   async answer(body: Uint8Array, address: string, spend: Spend): Promise<Answer> {
     const request = decodeRequest(body);
-    if (!request.ok) return refused('malformed');
+    if (!request.ok) return this.#refuse('malformed');
     const { value } = request;
     const name = mailboxNameOf(hashing, value.token);
     if (value.type === 'fetch') return this.#fetch(name, value, spend);
     const id = partIdOf(hashing, value.owner, value.bytes);
     if (!this.#verify(fromHex(value.owner), signedPut(value, id), value.signature))
-      return refused('signature');
-    if (!mayPut(hashing, value.token, value.owner)) return refused('not-owner');
-    const refusal = await this.#store.change(name, address, this.#deciderOf(value, id));
-    if (refusal !== undefined) return refused(refusal);
+      return this.#refuse('signature');
+    if (!mayPut(hashing, value.token, value.owner)) return this.#refuse('not-owner');
+    const refused = await this.#put(name, address, value, id);
+    if (refused !== undefined) return refused;
     // The uploader pays for each copy of its label, or the server would multiply a flood.
-    const isPaid = spend((value.label?.length ?? 0) * this.watchers.countOf(name));
+    const isPaid = spend((value.label?.length ?? 0) * this.watchers.countOf(name)) === undefined;
     this.watchers.announce(name, { id, label: isPaid ? value.label : undefined });
     return { type: 'stored' };
   }
 
   async #fetch(name: string, fetch: Fetch, spend: Spend): Promise<Answer> {
+    let advice: string | undefined;
     const choose: Choose = listed => {
       const page = pageOf(listed, fetch);
-      return spend(page.reduce((sum, { size }) => sum + size, 0)) ? page : 'rate';
+      advice = spend(page.reduce((sum, { size }) => sum + size, 0));
+      return advice === undefined ? page : 'rate';
     };
     const parts = await this.#store.read(name, choose, fetch.isVisit ? this.#wallMs() : undefined);
-    if (typeof parts === 'string') return refused(parts);
+    if (typeof parts === 'string') return this.#refuse(parts, advice);
     if (fetch.delta === undefined) return { type: 'parts', parts };
     const sent = parts.filter(({ bytes }) => bytes !== undefined);
     return {
@@ -252,22 +280,31 @@ export class Mailboxes implements MailboxHost {
     };
   }
 
-  #deciderOf(put: Put, id: string): Decide {
+  /** Resolves with a refusal, if any. */
+  async #put(name: string, address: string, put: Put, id: string): Promise<Answer | undefined> {
     const { limits } = this.#parts;
-    return ({ parts, payer, payerBytes, hostBytes }) => {
+    const payerBytesMax = limits.mailboxMegabytesPerAddress * megabyte;
+    /** Of the last decision, if a limit on bytes has refused it. */
+    let growth: number | undefined;
+    const decide: Decide = ({ parts, payer, payerBytes, hostBytes }) => {
       const admitted = admit(parts, put, id, {
         mailboxBytesMax: limits.mailboxMegabytes * megabyte,
-        address: limits.mailboxMegabytesPerAddress * megabyte - payerBytes,
+        address: payerBytesMax - payerBytes,
         host: limits.mailboxMegabytesInAll * megabyte - hostBytes,
       });
+      growth = admitted.ok ? undefined : admitted.growth;
       if (!admitted.ok) return admitted.reason;
       const { owner, isLock, bytes } = put;
       const number = (parts.at(-1)?.number ?? 0) + 1;
       // A repeated put is written again: the first may be from a process that died before it synced.
       const known = parts.find(part => part.id === id);
       const part = known ?? { number, id, owner, payer, isLock, size: bytes.length };
-      return { add: { ...part, bytes }, drops: admitted.drops };
+      return { add: { ...part, bytes }, drops: admitted.drops, payerBytesMax };
     };
+    const refusal = await this.#store.change(name, address, decide);
+    if (refusal === 'too-large') return this.#refuse(refusal, tooLarge);
+    if (refusal === 'mailbox-full' && growth === undefined) return this.#refuse(refusal, tooMany);
+    return refusal && this.#refuse(refusal);
   }
 
   /** Deletes what has expired, and counts the rest, with what other processes have stored. */

@@ -1,7 +1,7 @@
 /** A real PostgreSQL on a free port of this computer, for tests and benchmarks. */
 import { execFile, execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { chownSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { chownSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import process from 'node:process';
@@ -15,6 +15,12 @@ function account(): { uid: number; gid: number } | undefined {
   const idOf = (flag: string) => Number(execFileSync('id', [flag, 'postgres'], { encoding: 'utf8' }));
   return process.getuid?.() === 0 ? { uid: idOf('-u'), gid: idOf('-g') } : undefined;
 }
+
+const programOf = (name: string): string => join(dirname(realpathSync(pathOf('postgresql'))), name);
+
+/** Runs one of PostgreSQL's client programs. */
+export const runTool = (name: string, ...args: string[]): Promise<unknown> =>
+  promisify(execFile)(programOf(name), args);
 
 export async function sql<Row>(url: string, text: string, values: unknown[] = []): Promise<Row[]> {
   const client = new pg.Client(url);
@@ -43,6 +49,9 @@ export class PostgresServer {
     if (user) chownSync(cwd, user.uid, user.gid);
     const args = ['-D', cwd, '-U', 'peerloom', '--auth=trust', '--no-sync', '--no-locale', '-E', 'UTF8'];
     await promisify(execFile)(pathOf('postgresql'), args, { cwd, ...user });
+    // Only the user `guarded` needs a password.
+    const rules = join(cwd, 'pg_hba.conf');
+    writeFileSync(rules, `host all guarded all scram-sha-256\n${readFileSync(rules, 'utf8')}`);
     await server.start();
     return server;
   }
@@ -60,9 +69,8 @@ export class PostgresServer {
 
   /** On the same port and data as before. */
   async start(): Promise<void> {
-    const program = join(dirname(realpathSync(pathOf('postgresql'))), 'postgres');
     const args = ['-D', this.#folder, '-h', '127.0.0.1', '-p', String(this.#port), '-k', ''];
-    const child = spawn(program, args, {
+    const child = spawn(programOf('postgres'), args, {
       cwd: this.#folder,
       stdio: ['ignore', 'ignore', 'pipe'],
       ...this.#account,

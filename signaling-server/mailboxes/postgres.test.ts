@@ -66,19 +66,21 @@ describeWithPostgres('PostgreSQL', () => {
       type: fc.constantFrom('put', 'put', 'put', 'replace', 'replace', 'block', 'sweep'),
       store: fc.constantFrom(0, 1),
       mailbox: fc.nat(3),
+      size: fc.constantFrom(10, 5000),
+      isLock: fc.boolean(),
       owner: fc.constantFrom('aa'.repeat(32), 'bb'.repeat(32)),
       address: fc.constantFrom('192.0.2.1', '192.0.2.2', '192.0.2.3'),
     });
     const property = fc.asyncProperty(fc.array(step, { maxLength: 30, size: 'max' }), async steps => {
       const prefix = randomBytes(31).toString('hex');
-      const run = steps.map(({ type, store, mailbox, owner, address }) => {
+      const run = steps.map(({ type, store, mailbox, size, isLock, owner, address }) => {
         const name = `${prefix}0${String(mailbox)}`;
-        const bytes = randomBytes(5000);
+        const bytes = randomBytes(size);
         const decide: Decide = ({ parts, payer }) => {
           const number = (parts.at(-1)?.number ?? 0) + 1;
           const id = partIdOf(hashing, owner, bytes);
           const drops = parts.filter(part => type === 'replace' && part.owner === owner);
-          return { add: { number, id, owner, payer, isLock: false, size: bytes.length, bytes }, drops };
+          return { add: { number, id, owner, payer, isLock, size, bytes }, drops };
         };
         if (type === 'block') return stores[store].block(name);
         if (type === 'sweep') return stores[store].sweep(Date.now() + 1000, expect.fail as () => void);
@@ -87,13 +89,16 @@ describeWithPostgres('PostgreSQL', () => {
       await Promise.all(run);
       const charges = new Charges();
       for await (const { parts } of stores[0].scan(expect.fail as () => void)) charges.move([], parts);
-      const rows = await sql<{ payer: Buffer; bytes: string }>(
-        url,
-        'select * from peerloom_usage where bytes <> 0',
-      );
-      expect(new Map(rows.map(({ payer, bytes }) => [payer.toString('hex'), Number(bytes)]))).toEqual(
-        charges.byPayer,
-      );
+      const usage = async () => {
+        const text = 'select * from peerloom_usage where bytes <> 0';
+        const rows = await sql<{ payer: Buffer; bytes: string }>(url, text);
+        return new Map(rows.map(({ payer, bytes }) => [payer.toString('hex'), Number(bytes)]));
+      };
+      expect(await usage()).toEqual(charges.byPayer);
+      // The database's own count is the same, also if two processes repair a wrong one at once.
+      await sql(url, 'update peerloom_usage set bytes = 7');
+      await Promise.all(stores.map(store => store.sweep(0, expect.fail as () => void)));
+      expect(await usage()).toEqual(charges.byPayer);
     });
     await fc.assert(property, { numRuns: 20 });
   }, 60_000);
@@ -117,7 +122,9 @@ describeWithPostgres('PostgreSQL', () => {
         await harness.joined(server, alice);
       }
       expect((await ask(late, '/readyz')).status).toBe(503);
-      expect(warn).toHaveBeenCalledWith('The mailboxes’ database has failed: ECONNREFUSED.');
+      expect(warn).toHaveBeenCalledWith(
+        expect.stringMatching(/database has failed \(ECONNREFUSED\): connect \w+ 127/),
+      );
     } finally {
       await database.start();
     }

@@ -14,18 +14,20 @@ import {
   type OnUnreadable,
   type StoredPart,
 } from './store.ts';
+import { Turns } from './turns.ts';
 
 /** How often a read lists the mailbox again because a part has gone while it was being read. */
 const relistsMax = 3;
 
 export abstract class SerialStore implements MailboxStore {
   protected abstract readonly salt: Uint8Array;
-  /** The last put under way in each mailbox. */
-  readonly #putting = new Map<string, Promise<unknown>>();
+  /** By mailbox. */
+  readonly #turns = new Turns();
   /** As of the last sweep, with this process's puts since. */
   #used = new Charges();
   /** Puts wait for it, since the quotas are unknown until then. It never rejects. */
   #firstSweep: Promise<unknown> | undefined;
+  #isClosed = false;
 
   /** Oldest first. */
   abstract list(name: string): Promise<StoredPart[] | 'blocked'>;
@@ -46,18 +48,12 @@ export abstract class SerialStore implements MailboxStore {
     return this.#used.total;
   }
 
-  async change(name: string, address: string, decide: Decide): Promise<Refusal | undefined> {
-    const put = () => this.#put(name, address, decide);
-    const turn = (this.#putting.get(name) ?? this.#firstSweep ?? Promise.resolve()).then(put, put);
-    this.#putting.set(name, turn);
-    try {
-      return await turn;
-    } finally {
-      if (this.#putting.get(name) === turn) this.#putting.delete(name);
-    }
+  change(name: string, address: string, decide: Decide): Promise<Refusal | undefined> {
+    return this.#turns.run(name, () => this.#put(name, address, decide));
   }
 
   async #put(name: string, address: string, decide: Decide): Promise<Refusal | undefined> {
+    await this.#firstSweep;
     const payer = payerOf(this.salt, address);
     const parts = await this.list(name);
     if (parts === 'blocked') return parts;
@@ -101,7 +97,10 @@ export abstract class SerialStore implements MailboxStore {
   sweep(expiredMs: number, onUnreadable: OnUnreadable): Promise<void> {
     const count = async (): Promise<void> => {
       const used = new Charges();
-      for await (const parts of this.expire(expiredMs, onUnreadable)) used.move([], parts);
+      for await (const parts of this.expire(expiredMs, onUnreadable)) {
+        if (this.#isClosed) return;
+        used.move([], parts);
+      }
       this.#used = used;
     };
     const counting = count();
@@ -109,8 +108,9 @@ export abstract class SerialStore implements MailboxStore {
     return counting;
   }
 
-  /** Waits for the first sweep, which would otherwise go on deleting after the server has stopped. */
+  /** Ends the first sweep, which would otherwise go on deleting after the server has stopped. */
   async close(): Promise<void> {
+    this.#isClosed = true;
     await this.#firstSweep;
   }
 }

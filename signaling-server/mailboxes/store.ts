@@ -32,6 +32,8 @@ export interface Change {
   readonly add: WholePart;
   /** Elements of `PutContext.parts`. */
   readonly drops: readonly StoredPart[];
+  /** The payer's quota. If another process has used its room meanwhile, the change is decided again. */
+  readonly payerBytesMax?: number;
 }
 /** Pure: a store may call it more than once. */
 export type Decide = (context: PutContext) => Change | Refusal;
@@ -63,6 +65,11 @@ export interface MailboxEntry<P extends StoredPart = StoredPart> {
   readonly parts: readonly P[];
 }
 
+/** A step in the copy of a mailbox. `parts` follow those of its earlier pages, of which `drops` are deleted. */
+export interface MailboxPage extends MailboxEntry<WholePart> {
+  readonly drops: readonly StoredPart[];
+}
+
 /** All that a store holds beside its mailboxes. In a folder each is a file. */
 export const settingKeys = ['salt', 'push-keys.json'] as const;
 export type SettingKey = (typeof settingKeys)[number];
@@ -78,18 +85,15 @@ export interface DurableStore extends MailboxStore, StoreSettings {
   /** Deletes the mailbox, and refuses its name from now on. Resolves with the parts that it had. */
   block(name: string): Promise<readonly StoredPart[]>;
   /** Fills a store that has no mailbox. No server can open the result of a call that has not finished. */
-  fill(
-    settings: ReadonlyMap<SettingKey, Uint8Array>,
-    mailboxes: AsyncIterable<MailboxEntry<WholePart>>,
-  ): Promise<void>;
+  fill(settings: ReadonlyMap<SettingKey, Uint8Array>, pages: AsyncIterable<MailboxPage>): Promise<void>;
 }
 
-/** The database has refused a statement, or cannot be reached. `code`: an SQLSTATE, or the system's code. */
+/** The database has refused a statement, or cannot be reached. `code`: an SQLSTATE, the system's, or a few words. */
 export class DatabaseFailure extends Error {
   override readonly name = 'DatabaseFailure';
   readonly code: string;
 
-  constructor(message: string, code: string, cause: unknown) {
+  constructor(message: string, code: string, cause?: unknown) {
     super(message, { cause });
     this.code = code;
   }

@@ -1,7 +1,7 @@
 /** A client of one mailbox that uploads any bytes, for tests and the benchmark. */
 import { generateKeyPairSync, randomBytes, sign, type KeyPairKeyObjectResult } from 'node:crypto';
 import { partIdOf, signedPut, type Fetch, type Put } from '../../src/services/mailbox/messages.ts';
-import { requestOf } from '../../src/space/web/mailbox-http.ts';
+import { requestOf, type Fetch as Send } from '../../src/space/web/mailbox-http.ts';
 import { hashing } from './store.ts';
 
 export class Uploader {
@@ -9,6 +9,7 @@ export class Uploader {
   readonly owner: string;
   readonly #server: string;
   readonly #key: KeyPairKeyObjectResult;
+  #send: Send | undefined;
 
   constructor(port: number, token: Uint8Array = randomBytes(32), key = generateKeyPairSync('ed25519')) {
     this.#key = key;
@@ -20,6 +21,12 @@ export class Uploader {
   /** The same uploader at another server. */
   at(port: number): Uploader {
     return new Uploader(port, this.token, this.#key);
+  }
+
+  /** From now on its requests name this address, for a server that trusts one proxy. */
+  from(address: string): this {
+    this.#send = (url, init) => fetch(url, { ...init, headers: { 'x-forwarded-for': address } });
+    return this;
   }
 
   idOf(bytes: Uint8Array): string {
@@ -43,7 +50,7 @@ export class Uploader {
       ...changes,
     } as const;
     const request = { signature: this.sign(signedPut(put, this.idOf(bytes))), ...put };
-    const reply = await requestOf(this.#server, request, new AbortController().signal);
+    const reply = await requestOf(this.#server, request, new AbortController().signal, this.#send);
     return reply.type === 'refused' ? reply.reason : reply.type;
   }
 
@@ -57,7 +64,7 @@ export class Uploader {
       known: [],
       ...changes,
     } as const;
-    const reply = await requestOf(this.#server, request, new AbortController().signal);
+    const reply = await requestOf(this.#server, request, new AbortController().signal, this.#send);
     if (reply.type !== 'parts') throw new Error(reply.type === 'refused' ? reply.reason : reply.type);
     return reply.parts;
   }

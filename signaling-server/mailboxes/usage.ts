@@ -22,7 +22,9 @@ export function sizeText(bytes: number): string {
 /** With `onlyPayer`, just the parts that this payer has uploaded are counted. */
 export async function usageReport(entries: AsyncIterable<MailboxEntry>, onlyPayer?: string): Promise<string> {
   const total = nothing();
-  const byMailbox = new Map<string, Usage>();
+  /** Only the largest. */
+  let byMailbox = new Map<string, Usage>();
+  let mailboxes = 0;
   const byPayer = new Map<string, Usage>();
   let blocks = 0;
   for await (const { name, visitedMs, isBlocked, parts } of entries) {
@@ -36,9 +38,11 @@ export async function usageReport(entries: AsyncIterable<MailboxEntry>, onlyPaye
         usage.visitedMs = Math.max(usage.visitedMs, visitedMs);
       }
     }
+    if (byMailbox.has(name)) mailboxes++;
+    byMailbox = new Map(largestOf(byMailbox));
   }
   return [
-    `Mailboxes: ${String(byMailbox.size)}. Parts: ${String(total.parts)}. Blocked mailboxes: ${String(blocks)}.`,
+    `Mailboxes: ${String(mailboxes)}. Parts: ${String(total.parts)}. Blocked mailboxes: ${String(blocks)}.`,
     `Stored: ${sizeText(total.storedBytes)}. Counted towards the limits: ${sizeText(total.countedBytes)}.`,
     ...tableOf('mailbox', byMailbox),
     ...tableOf('address (hashed)', byPayer),
@@ -51,22 +55,21 @@ function usageIn(usages: Map<string, Usage>, key: string): Usage {
   return usage;
 }
 
-/** The largest first. */
+const largestOf = (usages: ReadonlyMap<string, Usage>): [string, Usage][] =>
+  [...usages].sort(([, a], [, b]) => b.countedBytes - a.countedBytes).slice(0, rowsMax);
+
 function tableOf(title: string, usages: ReadonlyMap<string, Usage>): string[] {
   if (usages.size === 0) return [];
   const line = (first: string, ...cells: string[]): string =>
     first.padEnd(16) + cells.map(cell => cell.padStart(12)).join('');
-  const rows = [...usages]
-    .sort(([, a], [, b]) => b.countedBytes - a.countedBytes)
-    .slice(0, rowsMax)
-    .map(([key, { parts, storedBytes, countedBytes, visitedMs }]) =>
-      line(
-        key.slice(0, 16),
-        String(parts),
-        sizeText(storedBytes),
-        sizeText(countedBytes),
-        new Date(visitedMs).toISOString().slice(0, 10),
-      ),
-    );
+  const rows = largestOf(usages).map(([key, { parts, storedBytes, countedBytes, visitedMs }]) =>
+    line(
+      key.slice(0, 16),
+      String(parts),
+      sizeText(storedBytes),
+      sizeText(countedBytes),
+      new Date(visitedMs).toISOString().slice(0, 10),
+    ),
+  );
   return ['', line(title, 'parts', 'stored', 'counted', 'last visit'), ...rows];
 }

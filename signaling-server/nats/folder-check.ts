@@ -61,6 +61,8 @@ export class FolderCheck {
     const [, id, state] = /^([0-9a-f]{32}) (marked|none)$/.exec(text) ?? [];
     if (id === undefined || this.#missing.size >= processesMax) return;
     const agrees = markers === undefined ? state === 'none' : await markers.hasMarker(id);
+    // A store that does not answer says nothing about the other process.
+    if (agrees === undefined) return;
     if (agrees) this.#missing.delete(id);
     else this.#missing.set(id, { misses: (this.#missing.get(id)?.misses ?? 0) + 1, atMs: nowMs() });
     if (this.problem !== undefined) log(problem);

@@ -3,11 +3,16 @@
  * **part** is one encrypted upload. An **access part** carries access lists, and each uploader has room
  * reserved for one.
  */
-import { mailboxAccessBytesMax, mailboxPageBytesMax, mailboxPartsMax } from '../../base/limits.ts';
+import {
+  mailboxAccessBytesMax,
+  mailboxPageBytesMax,
+  mailboxPartBytesMax,
+  mailboxPartsMax,
+} from '../../base/limits.ts';
 import type { Fetch, Part, Put, Refusal } from './messages.ts';
 
 /** A file takes a block of the disk, however short it is. */
-const blockBytes = 4096;
+export const blockBytes = 4096;
 
 /** The part by which a mailbox is bound to its keeper (MAIL30). */
 export const isBinding = ({ isLock, size }: Pick<Part, 'isLock' | 'size'>): boolean => !isLock && size === 0;
@@ -41,11 +46,14 @@ export interface Room {
 
 export type Admitted<P> =
   | { readonly ok: true; readonly drops: readonly P[] }
-  | { readonly ok: false; readonly reason: Refusal };
+  /** `growth`: what the put would add, if a limit on bytes has refused it. */
+  | { readonly ok: false; readonly reason: Refusal; readonly growth?: number };
 
 /** `put`: its signature is valid, and `id` is its part's. */
 export function admit<P extends Part>(parts: readonly P[], put: Put, id: string, room: Room): Admitted<P> {
   const { owner, isLock } = put;
+  if (put.bytes.length > (isLock ? mailboxAccessBytesMax : mailboxPartBytesMax))
+    return { ok: false, reason: 'too-large' };
   const [replaced, seen] = [new Set(put.replaces), new Set(put.seenLocks)];
   const isByKeeper = isBinding({ isLock, size: put.bytes.length });
   const isOthers = (part: Part): boolean =>
@@ -66,9 +74,9 @@ export function admit<P extends Part>(parts: readonly P[], put: Put, id: string,
   if (!isReserved && after.length > Math.max(parts.length, mailboxPartsMax))
     return { ok: false, reason: 'mailbox-full' };
   if (growth > 0) {
-    if (charge > room.mailboxBytesMax) return { ok: false, reason: 'mailbox-full' };
-    if (growth > room.address) return { ok: false, reason: 'address-full' };
-    if (growth > room.host) return { ok: false, reason: 'host-full' };
+    if (charge > room.mailboxBytesMax) return { ok: false, reason: 'mailbox-full', growth };
+    if (growth > room.address) return { ok: false, reason: 'address-full', growth };
+    if (growth > room.host) return { ok: false, reason: 'host-full', growth };
   }
   return { ok: true, drops: parts.filter(goes) };
 }

@@ -6,12 +6,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
 import { decode, Writer, type Decoded, type Reader } from '../../base/codec.ts';
-import {
-  mailboxAccessBytesMax,
-  mailboxPageBytesMax,
-  mailboxPartBytesMax,
-  mailboxPartsMax,
-} from '../../base/limits.ts';
+import { mailboxPageBytesMax, mailboxPartBytesMax, mailboxPartsMax } from '../../base/limits.ts';
 import type { Crypto } from '../../base/ports.ts';
 import { protocolVersion } from '../../base/protocol-version.ts';
 
@@ -186,7 +181,7 @@ export function decodeRequest(bytes: Uint8Array): Decoded<Request> {
       isLock,
       replaces: readIds(reader),
       seenLocks: readIds(reader),
-      bytes: reader.varBytes(isLock ? mailboxAccessBytesMax : mailboxPartBytesMax),
+      bytes: reader.varBytes(requestBytesMax),
       signature: reader.bytes(signatureBytes),
       ...(version > 1 && { label: reader.varBytes(labelBytesMax) }),
     };

@@ -60,7 +60,7 @@ export class VirtualHost {
     if (this.isDown) return { type: 'refused', reason: 'unreachable' };
     if (request.type === 'put') this.uploaders.set(request.owner, address);
     const body = encodeRequest(request);
-    const serve = () => this.mailboxes.answer(body, address, () => true);
+    const serve = () => this.mailboxes.answer(body, address, () => undefined);
     if (this.intercept !== undefined) return this.intercept(request, address, serve);
     const answer = decodeAnswer(encodeAnswer(await serve()));
     return answer.ok

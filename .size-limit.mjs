@@ -38,7 +38,7 @@ export default [
   ofApp('first editable page', firstPage, 361),
   ofApp('offline copy', offlineCopy, 1830),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 278),
-  ...catalogues.map(file => ofApp(file, [file], 46)),
+  ...catalogues.map(file => ofApp(file, [file], 47)),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),
   await ofExport('space', 'openSpace', 204),

@@ -45,7 +45,7 @@ test('[LOCK37] [LOCK40] a founder’s stolen device is removed from two spaces i
   await toSettings(ana.page);
   await press(ana.page, 'Make a recovery code');
   const code = await ana.page.getByRole('status', { name: 'Your recovery code' }).innerText();
-  await expect(ana.page.getByRole('dialog').getByText(/from the server until \d/)).toHaveCount(2);
+  await expect(ana.page.getByRole('dialog').getByText(/from the server at least until \d/)).toHaveCount(2);
   await reads(ana.page, 'Fingerprint:');
   expect((await ana.page.pdf()).includes('/Font')).toBe(true);
   await ana.page.close();

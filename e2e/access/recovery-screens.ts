@@ -28,7 +28,7 @@ export async function makeCode(page: Page, ...buttons: string[]) {
   for (const name of buttons) await press(page, name);
   const code = await page.getByRole('status', { name: 'Your recovery code' }).innerText();
   const line = await page.getByRole('dialog').getByText('Fingerprint:').innerText();
-  await expect(page.getByRole('dialog').getByText(/from the server until \d/)).toBeVisible();
+  await expect(page.getByRole('dialog').getByText(/from the server at least until \d/)).toBeVisible();
   await closeDialog(page);
   return { code, fingerprint: /Fingerprint: ([^.]+)/.exec(line)![1]! };
 }

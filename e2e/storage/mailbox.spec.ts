@@ -9,6 +9,7 @@ import { askToRemove, button, come, person, pressAndFollow, takeLink } from '../
 import { attach, downloads, sample } from '../documents/attached.ts';
 import { Booker } from '../bookings/booking.ts';
 import { accessStateOf, lockWithout } from '../access/rotation.ts';
+import { look } from '../guests/guest-screens.ts';
 import { expect, test as base } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
@@ -134,6 +135,24 @@ test('with no two browsers open at once, a guest reads, votes and books, and lat
   await expect(cleo.slot('Boat').locator('.owner')).toHaveText(/Bo\s*$/);
   await expect(cleo.page.getByRole('button', { name: 'Book Cabin' })).toBeVisible();
 });
+
+for (const [limits, rule] of [
+  [[], 'only if it needs the room, after at least 60 days without a visit'],
+  [['--limit', 'mailboxDays=14'], 'deletes its copy after 14 days without a visit'],
+] as const)
+  test(`[MAIL5] Share says that the server ${limits.length === 0 ? 'keeps its copy until it is full' : 'has a fixed expiry'} @rest`, async ({
+    context,
+    startServer,
+    folder,
+  }) => {
+    const server = await startServer(['--mailboxes', folder, ...limits]);
+    const ana = await Writer.open(context, server.url, 'Ana');
+    await ana.append('Rota');
+    await shareWithMailbox(ana);
+    await button(ana, 'Share').click();
+    await expect(delivery(ana)).toContainText(rule);
+    await look(ana.page, `share-retention-${String(limits.length)}`);
+  });
 
 test('without a mailbox, Share says that somebody must be online, and who has a copy @slow', async ({
   browser,

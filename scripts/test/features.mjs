@@ -100,6 +100,7 @@ export const FEATURES = [
   ['a school behind one address', 'signaling-server', 'signaling-server/limits/school.test.ts'],
   ['a restored mailbox folder', 'signaling-server', 'src/space/services/restored-host.test.ts'],
   ['a host’s tools: usage, blocking, backup and copying', 'signaling-server', 'signaling-server/mailboxes/command.test.ts in a folder'],
+  ['a full server deletes idle mailboxes', 'signaling-server', 'signaling-server/mailboxes/eviction.test.ts in a folder'],
   ['PostgreSQL’s addresses', 'signaling-server', 'signaling-server/mailboxes/mailboxes.test.ts --mailboxes postgres://'],
   ['rolling upgrades', 'signaling-server', 'e2e/hosting/upgrading.spec.ts › the guests’ page says so'],
   ['what a guest’s page knows to be doubtful', 'guests', 'src/guests/doubts.test.ts [GUEST27]'],

@@ -1,4 +1,4 @@
-/** A full disk does not stop a start: serving needs no writes, and only a running server deletes expired mailboxes. */
+/** A full disk does not stop a start: serving needs no writes. */
 
 /** Also looks at the error's causes. LevelDB gives the system's text, but not its code. */
 export function isDiskFull(error: unknown): boolean {

@@ -144,9 +144,12 @@ const limits = {
   mailboxBytesPerSecond: 8 * 1024 * 1024,
   /** Requests and answers in memory at the same time. An address that holds half of it gets no more. */
   mailboxBufferedBytes: 64 * 1024 * 1024,
-  /** A mailbox is deleted after this long without a visit: a club's summer break is shorter. */
-  mailboxDays: 60,
-  /** How often expired mailboxes are deleted, and what other processes have stored is counted. */
+  /**
+   * A mailbox is deleted after this long without a visit. By default none is, since it may be a space's last copy:
+   * one that is idle goes only when an upload needs its room.
+   */
+  mailboxDays: Infinity,
+  /** How often the quotas are counted again, and idle mailboxes are looked for. */
   mailboxSweepMs: 600_000,
 
   /** Notifications per address: one from each tab of a school. */

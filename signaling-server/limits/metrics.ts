@@ -27,6 +27,7 @@ const families = {
   requestsRefused: { help: 'HTTP requests not served.', by: 'reason' },
   badRequests: { help: 'Connections that spoke no HTTP, or too slowly.', by: 'reason' },
   failures: { help: 'Errors of the server itself.', by: 'where' },
+  mailboxesEvicted: { help: 'Idle mailboxes that were deleted to make room.' },
   rings: { help: 'Requests to send a push notification.', by: 'outcome' },
   stunAnswered: { help: 'STUN requests answered.', by: 'kind' },
   stunDropped: { help: 'Datagrams not answered.', by: 'reason' },

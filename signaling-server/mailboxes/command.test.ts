@@ -116,7 +116,7 @@ describeStores(postgres, newStore => {
     await forgotten.put(randomBytes(100));
     await peerloom(['block', guestLink], location);
     for (const one of [publisher, forgotten]) await setLastVisit(location, nameOf(one), 400);
-    await host(location);
+    await host(location, { mailboxDays: 60 });
     await vi.waitFor(async () => expect(await namesIn(location)).not.toContain(nameOf(forgotten)), 30_000);
     const [backup, restored] = [newFolder(), await newStore()];
     expect(await peerloom(['backup', backup], location)).toEqual(saying(0, 'Blocked mailboxes: 3.'));
@@ -209,6 +209,7 @@ describeStores(postgres, newStore => {
         name: '00'.repeat(32),
         visitedMs: 0,
         isBlocked: true,
+        isPointer: false,
         parts: [],
         drops: [],
       });

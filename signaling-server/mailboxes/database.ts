@@ -29,7 +29,9 @@ const writersMax = 7;
 /** For a connection, new or from the pool. */
 const connectMs = 5000;
 /** For turns and locks in all. It outlasts a frozen process's hold on a lock. */
-const patienceMs = 15_000;
+const patienceMs = 12_000;
+/** For the answer to a commit. With `patienceMs`, a refusal is sent before `idleMs` ends the caller's connection. */
+const commitMs = 10_000;
 /** How much longer than the database's own timeout its answer may take. Beyond that, it is frozen or gone. */
 const answerMarginMs = 5000;
 
@@ -218,7 +220,7 @@ export class Database {
       if (state?.version !== undefined) checkSchema(state as SchemaState);
       const result = await work({ query, endWith: text => (ending = text) });
       committing = state;
-      await queryOn(client, (kind === kinds.fill ? kind : write).statementMs + answerMarginMs)(ending);
+      await queryOn(client, kind === kinds.fill ? kind.statementMs : commitMs)(ending);
       client.release();
       return result;
     } catch (error) {

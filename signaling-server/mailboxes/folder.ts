@@ -1,6 +1,6 @@
 /**
  * The mailboxes on the disk: a folder each, and a file for each part. As in a vault, files never change
- * and their names are the only index. So the server holds nothing in memory for a mailbox, and several
+ * and their names are the only index. So the server holds nothing in memory for a mailbox in use, and several
  * processes can share the folder, though nothing orders their puts.
  */
 import { randomBytes } from 'node:crypto';
@@ -46,6 +46,9 @@ const PART = /^(\d{1,15})-([0-9a-f]{32})-([0-9a-f]{64})-([0-9a-f]{12})-(\d{1,7})
 const abandonedMs = 3_600_000;
 /** An empty file that exists from before `fill` writes anything until all is durable. */
 const unfinishedFile = 'unfinished-copy';
+
+/** An empty file in the folder of a mailbox that holds a recovery code's pointer. */
+const pointerFile = 'pointer';
 
 const fileOf = ({ number, id, owner, payer, size, isLock }: StoredPart): string =>
   `${[number, id, owner, payer, size].join('-')}.${isLock ? 'lock' : 'part'}`;
@@ -166,6 +169,12 @@ export class MailboxFolder extends SerialStore implements DurableStore {
       .catch(unlessDiskFull);
   }
 
+  async markPointer(name: string): Promise<void> {
+    await writeFile(join(this.#root, name, pointerFile), '', { flag: 'a', mode: 0o600 })
+      .catch(unlessMissing)
+      .catch(unlessDiskFull);
+  }
+
   async block(name: string): Promise<readonly StoredPart[]> {
     const parts = await this.#partsOf(name);
     await createDurably(this.#blockOf(name), '');
@@ -181,31 +190,32 @@ export class MailboxFolder extends SerialStore implements DurableStore {
     for await (const { name: file } of (await opendir(this.#root).catch(unlessMissing)) ?? []) {
       const [, name, block] = ENTRY.exec(file) ?? [];
       if (name === undefined) continue;
-      const entry = await this.#entryOf(name, block !== undefined).catch(onUnreadable);
+      const entry = await this.entryOf(name, block !== undefined).catch(onUnreadable);
       if (entry) yield entry;
     }
   }
   /** Undefined if it has gone, and for what is left of a blocked mailbox. */
-  async #entryOf(name: string, isBlocked: boolean): Promise<MailboxEntry | undefined> {
+  protected async entryOf(name: string, isBlocked = false): Promise<MailboxEntry | undefined> {
     const parts = isBlocked ? [] : await this.list(name);
     const about = await stat(isBlocked ? this.#blockOf(name) : join(this.#root, name)).catch(unlessMissing);
     if (parts === 'blocked' || about === undefined) return undefined;
-    return { name, visitedMs: about.mtimeMs, isBlocked, parts };
+    const isPointer = parts.length > 0 && (await exists(join(this.#root, name, pointerFile)));
+    return { name, visitedMs: about.mtimeMs, isBlocked, isPointer, parts };
   }
 
-  protected async *expire(
-    expiredMs: number,
-    onUnreadable: OnUnreadable,
-  ): AsyncIterable<readonly StoredPart[]> {
+  protected async delete({ name, parts }: MailboxEntry): Promise<void> {
+    await this.drop(name, parts);
+    await rm(join(this.#root, name, pointerFile), { force: true });
+    // It stays if a part has arrived meanwhile.
+    await rmdir(join(this.#root, name)).catch(() => undefined);
+  }
+
+  /** It also removes what killed processes and blocks have left. */
+  protected async *entries(onUnreadable: OnUnreadable): AsyncIterable<MailboxEntry> {
     await this.#removeAbandoned().catch(onUnreadable);
-    for await (const { name, visitedMs, isBlocked, parts } of this.scan(onUnreadable))
-      if (isBlocked) await this.#remove(name).catch(onUnreadable);
-      else if (visitedMs >= expiredMs) yield parts;
-      else {
-        await this.drop(name, parts).catch(onUnreadable);
-        // It stays if a part has arrived meanwhile.
-        await rmdir(join(this.#root, name)).catch(() => undefined);
-      }
+    for await (const entry of this.scan(onUnreadable))
+      if (entry.isBlocked) await this.#remove(entry.name).catch(onUnreadable);
+      else yield entry;
   }
   async #removeAbandoned(): Promise<void> {
     for (const file of (await readdir(join(this.#root, 'incoming')).catch(unlessMissing)) ?? []) {
@@ -230,7 +240,7 @@ export class MailboxFolder extends SerialStore implements DurableStore {
     if (others.length > 0) throw new Error('it holds other files. Name a new or an empty folder.');
     await write(join(root, unfinishedFile), new Uint8Array());
     for (const [key, value] of settings) await write(join(root, key), value);
-    for await (const { name, visitedMs, isBlocked, parts, drops } of pages) {
+    for await (const { name, visitedMs, isBlocked, isPointer, parts, drops } of pages) {
       if (isBlocked) {
         await write(this.#blockOf(name), new Uint8Array());
         await this.#remove(name);
@@ -239,6 +249,7 @@ export class MailboxFolder extends SerialStore implements DurableStore {
       await mkdir(join(root, name), { recursive: true, mode: 0o700 });
       await this.drop(name, drops);
       for (const part of parts) await write(join(root, name, fileOf(part)), part.bytes);
+      if (isPointer) await write(join(root, name, pointerFile), new Uint8Array());
       await this.visit(name, visitedMs);
     }
     await syncFolder(root);

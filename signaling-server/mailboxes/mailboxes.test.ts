@@ -163,7 +163,7 @@ describeStores(usePostgres(), newStore => {
     expect(await ana.from('192.0.2.7').put(kB(400))).toBe('stored');
   });
 
-  test('[MAIL5] a mailbox expires after 60 days without a visit, and a mere look is none', async () => {
+  test('[MAIL5] with mailboxDays a mailbox expires without a visit, and a mere look is none', async () => {
     const port = await host();
     const [visited, looked, recent] = [new Uploader(port), new Uploader(port), new Uploader(port)];
     for (const [one, days] of [
@@ -177,7 +177,7 @@ describeStores(usePostgres(), newStore => {
     await visited.fetch();
     await looked.fetch({ isVisit: false });
     // The first sweep runs beside the start.
-    await host();
+    await host({ mailboxDays: 60 });
     await vi.waitFor(async () => expect(await namesIn(location)).toHaveLength(2), 30_000);
     expect(await Promise.all([visited, looked, recent].map(async one => (await one.ids()).length))).toEqual([
       1, 0, 1,

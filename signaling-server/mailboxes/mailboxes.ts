@@ -6,7 +6,12 @@ import { createPublicKey, verify } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as wait } from 'node:timers/promises';
 import { fromHex } from '../../src/base/bytes.ts';
-import { mailboxAccessBytesMax, mailboxPartBytesMax, mailboxPartsMax } from '../../src/base/limits.ts';
+import {
+  mailboxAccessBytesMax,
+  mailboxKeptDays,
+  mailboxPartBytesMax,
+  mailboxPartsMax,
+} from '../../src/base/limits.ts';
 import { protocolVersion } from '../../src/base/protocol-version.ts';
 import { TokenBuckets } from '../../src/base/token-buckets.ts';
 import { isWeakKey } from '../../src/base/weak-keys.ts';
@@ -15,6 +20,7 @@ import { mailboxNameOf, mayPut } from '../../src/services/mailbox/keys.ts';
 import {
   decodeRequest,
   encodeAnswer,
+  expiryHeader,
   fileLimitHeader,
   partIdOf,
   requestBytesMax,
@@ -30,8 +36,16 @@ import {
 } from '../../src/services/mailbox/messages.ts';
 import type { MailboxHost, MailboxParts, StoreMarkers, StoreSettings } from '../server.ts';
 import { throttledLog, type Log } from '../limits/throttled-log.ts';
+import type { RoomNeeded } from './eviction.ts';
 import { openStore } from './location.ts';
-import { DatabaseFailure, hashing, type Choose, type Decide, type MailboxStore } from './store.ts';
+import {
+  DatabaseFailure,
+  hashing,
+  type Choose,
+  type Decide,
+  type MailboxStore,
+  type SweepRule,
+} from './store.ts';
 import { deltaOf, digestOf } from '../../src/services/mailbox/list-delta.ts';
 import { Watchers } from './watchers.ts';
 import type { MailboxHealth } from '../http/endpoints.ts';
@@ -64,6 +78,8 @@ const limitNames: Readonly<Partial<Record<Refusal, readonly (keyof ServerLimits)
 };
 const tooLarge = `A part holds ${String(mailboxPartBytesMax)} bytes, and an access part ${String(mailboxAccessBytesMax)}. No option changes that.`;
 const tooMany = `A mailbox holds ${String(mailboxPartsMax)} parts. No option changes that.`;
+/** How often a put makes room, which other puts may take before it. */
+const evictionsMax = 64;
 /** Anybody can ask for the server's health, so the store is asked no more often than this. */
 const probeEveryMs = 1000;
 /** A balancer would take a process out whose health check waits for a frozen database. */
@@ -138,6 +154,17 @@ export class Mailboxes implements MailboxHost {
     return this.#store.close();
   }
 
+  /** After `keptDays` without a visit a mailbox `expires`, or else may be evicted. */
+  get retention(): { readonly keptDays: number; readonly expires: boolean } {
+    const { mailboxDays } = this.#parts.limits;
+    const expires = Number.isFinite(mailboxDays);
+    return { keptDays: expires ? mailboxDays : mailboxKeptDays, expires };
+  }
+  get #sweepRule(): SweepRule {
+    const { keptDays, expires } = this.retention;
+    return { idleBeforeMs: this.#wallMs() - keptDays * dayMs, expires };
+  }
+
   async health(): Promise<MailboxHealth> {
     const { limits, nowMs } = this.#parts;
     if (this.#probed === undefined || nowMs() - this.#probed.atMs >= probeEveryMs) {
@@ -191,8 +218,11 @@ export class Mailboxes implements MailboxHost {
       'content-length': body.length,
       [limitHeader]: Math.floor(limits.mailboxMegabytes * megabyte),
       [fileLimitHeader]: Math.floor(limits.mailboxFileMegabytes * megabyte),
-      [keptDaysHeader]: limits.mailboxDays,
-      'access-control-expose-headers': `${fileLimitHeader}, ${keptDaysHeader}, ${limitHeader}`,
+      [keptDaysHeader]: this.retention.keptDays,
+      [expiryHeader]: this.retention.expires ? 'fixed' : 'when-full',
+      'access-control-expose-headers': [expiryHeader, fileLimitHeader, keptDaysHeader, limitHeader].join(
+        ', ',
+      ),
     });
     response.end(body);
     await over;
@@ -256,6 +286,7 @@ export class Mailboxes implements MailboxHost {
     if (!mayPut(hashing, value.token, value.owner)) return this.#refuse('not-owner');
     const refused = await this.#put(name, address, value, id);
     if (refused !== undefined) return refused;
+    if (value.isPointer) await this.#store.markPointer(name);
     // The uploader pays for each copy of its label, or the server would multiply a flood.
     const isPaid = spend((value.label?.length ?? 0) * this.watchers.countOf(name)) === undefined;
     this.watchers.announce(name, { id, label: isPaid ? value.label : undefined });
@@ -271,6 +302,7 @@ export class Mailboxes implements MailboxHost {
     };
     const parts = await this.#store.read(name, choose, fetch.isVisit ? this.#wallMs() : undefined);
     if (typeof parts === 'string') return this.#refuse(parts, advice);
+    if (fetch.isPointer && parts.length > 0) await this.#store.markPointer(name);
     if (fetch.delta === undefined) return { type: 'parts', parts };
     const sent = parts.filter(({ bytes }) => bytes !== undefined);
     return {
@@ -284,15 +316,27 @@ export class Mailboxes implements MailboxHost {
   async #put(name: string, address: string, put: Put, id: string): Promise<Answer | undefined> {
     const { limits } = this.#parts;
     const payerBytesMax = limits.mailboxMegabytesPerAddress * megabyte;
+    const hostBytesMax = limits.mailboxMegabytesInAll * megabyte;
+    const { idleBeforeMs, expires } = this.#sweepRule;
     /** Of the last decision, if a limit on bytes has refused it. */
-    let growth: number | undefined;
+    let needed: RoomNeeded | undefined;
     const decide: Decide = ({ parts, payer, payerBytes, hostBytes }) => {
       const admitted = admit(parts, put, id, {
         mailboxBytesMax: limits.mailboxMegabytes * megabyte,
         address: payerBytesMax - payerBytes,
-        host: limits.mailboxMegabytesInAll * megabyte - hostBytes,
+        host: hostBytesMax - hostBytes,
       });
-      growth = admitted.ok ? undefined : admitted.growth;
+      const growth = admitted.ok ? undefined : admitted.growth;
+      needed =
+        growth === undefined
+          ? undefined
+          : {
+              name,
+              payer,
+              payerBytesMax: payerBytesMax - growth,
+              hostBytesMax: hostBytesMax - growth,
+              idleBeforeMs,
+            };
       if (!admitted.ok) return admitted.reason;
       const { owner, isLock, bytes } = put;
       const number = (parts.at(-1)?.number ?? 0) + 1;
@@ -301,17 +345,28 @@ export class Mailboxes implements MailboxHost {
       const part = known ?? { number, id, owner, payer, isLock, size: bytes.length };
       return { add: { ...part, bytes }, drops: admitted.drops, payerBytesMax };
     };
-    const refusal = await this.#store.change(name, address, decide);
+    let refusal = await this.#store.change(name, address, decide);
+    for (let evictions = 0; evictions < evictionsMax && !expires; evictions++) {
+      if (needed === undefined || (refusal !== 'address-full' && refusal !== 'host-full')) break;
+      const count = await this.#store.evict(needed);
+      if (count === undefined) break;
+      if (count > 0) this.#evicted(count, refusal);
+      refusal = await this.#store.change(name, address, decide);
+    }
     if (refusal === 'too-large') return this.#refuse(refusal, tooLarge);
-    if (refusal === 'mailbox-full' && growth === undefined) return this.#refuse(refusal, tooMany);
+    if (refusal === 'mailbox-full' && needed === undefined) return this.#refuse(refusal, tooMany);
     return refusal && this.#refuse(refusal);
+  }
+
+  #evicted(count: number, reason: Refusal): void {
+    this.#parts.metrics.add('mailboxesEvicted', '', count);
+    this.#log(`An idle mailbox was deleted to make room. ${this.#adviceOn(limitNames[reason] ?? [])}`);
   }
 
   /** Deletes what has expired, and counts the rest, with what other processes have stored. */
   sweep(): Promise<void> {
-    const { limits, metrics } = this.#parts;
-    return this.#store.sweep(this.#wallMs() - limits.mailboxDays * dayMs, error => {
-      metrics.add('failures', 'mailboxes');
+    return this.#store.sweep(this.#sweepRule, error => {
+      this.#parts.metrics.add('failures', 'mailboxes');
       this.#log(
         `A mailbox can’t be read, and is skipped: ${codeOf(error)}. "peerloom mailboxes usage" names it.`,
       );

@@ -196,7 +196,16 @@ describeWithPostgres('PostgreSQL', () => {
 
     // The manual's command.
     expect(await ana.put(randomBytes(100))).toBe('stored');
-    await runTool('pg_restore', '--clean', '--if-exists', '--single-transaction', '--dbname', url, dump);
+    await runTool(
+      'pg_restore',
+      '--clean',
+      '--if-exists',
+      '--single-transaction',
+      '--no-owner',
+      '--dbname',
+      url,
+      dump,
+    );
     expect(await ana.ids()).toHaveLength(1);
   }, 60_000);
 

@@ -35,16 +35,13 @@ export async function sql<Row>(url: string, text: string, values: unknown[] = []
 export class PostgresServer {
   readonly #folder = mkdtempSync(join(tmpdir(), 'peerloom-postgres-'));
   readonly #account = account();
-  readonly #port: number;
+  /** Chosen right before the first start, so that no other test takes it meanwhile. */
+  #port: number | undefined;
   #process: ChildProcess | undefined;
   #databases = 0;
 
-  private constructor(port: number) {
-    this.#port = port;
-  }
-
   static async start(): Promise<PostgresServer> {
-    const server = new PostgresServer(await freePort());
+    const server = new PostgresServer();
     const [cwd, user] = [server.#folder, server.#account];
     if (user) chownSync(cwd, user.uid, user.gid);
     const args = ['-D', cwd, '-U', 'peerloom', '--auth=trust', '--no-sync', '--no-locale', '-E', 'UTF8'];
@@ -69,6 +66,7 @@ export class PostgresServer {
 
   /** On the same port and data as before. */
   async start(): Promise<void> {
+    this.#port ??= await freePort();
     const args = ['-D', this.#folder, '-h', '127.0.0.1', '-p', String(this.#port), '-k', ''];
     const child = spawn(programOf('postgres'), args, {
       cwd: this.#folder,

@@ -1,18 +1,22 @@
 /** What PostgreSQL adds to the suite in mailboxes.test.ts: one order across processes, and outages. */
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { releasedPath } from '../../e2e/released/unpack.ts';
 import { pushKeysOf } from '../../src/services/push/client.ts';
 import { alice, ask, Harness } from '../harness.ts';
 import type { ServerLimits } from '../limits/limits.mjs';
 import { Ringer } from '../push/ringer.ts';
-import { openStore } from './location.ts';
+import { openStore, storeAt } from './location.ts';
 import { Mailboxes } from './mailboxes.ts';
-import { sql } from './postgres-server.testing.ts';
+import { runTool, sql } from './postgres-server.testing.ts';
 import { Charges, hashing, type Decide } from './store.ts';
-import { describeWithPostgres, nameOf, usePostgres } from './stores.testing.ts';
+import { describeWithPostgres, nameOf, newFolder, usePostgres } from './stores.testing.ts';
 import { Uploader } from './uploader.testing.ts';
 import { partIdOf } from '../../src/services/mailbox/messages.ts';
 
@@ -59,11 +63,11 @@ describeWithPostgres('PostgreSQL', () => {
     expect((await Promise.all(puts)).filter(answer => answer === 'stored')).toHaveLength(2);
   });
 
-  test('[MAIL5] after any concurrent puts, blocks and sweeps, the usage rows equal the stored uploads', async () => {
+  test('[MAIL5] after any concurrent puts, blocks, sweeps and evictions, the usage rows equal the stored uploads', async () => {
     const stores = [await openStore(url), await openStore(url)] as const;
     for (const store of stores) onTestFinished(() => store.close());
     const step = fc.record({
-      type: fc.constantFrom('put', 'put', 'put', 'replace', 'replace', 'block', 'sweep'),
+      type: fc.constantFrom('put', 'put', 'put', 'replace', 'replace', 'block', 'sweep', 'evict'),
       store: fc.constantFrom(0, 1),
       mailbox: fc.nat(3),
       size: fc.constantFrom(10, 5000),
@@ -82,8 +86,20 @@ describeWithPostgres('PostgreSQL', () => {
           const drops = parts.filter(part => type === 'replace' && part.owner === owner);
           return { add: { number, id, owner, payer, isLock, size, bytes }, drops };
         };
+        const needed = {
+          name: '',
+          payer: '',
+          payerBytesMax: 0,
+          hostBytesMax: 60_000,
+          idleBeforeMs: Date.now() + 1e7,
+        };
+        if (type === 'evict') return stores[store].evict(needed);
         if (type === 'block') return stores[store].block(name);
-        if (type === 'sweep') return stores[store].sweep(Date.now() + 1000, expect.fail as () => void);
+        if (type === 'sweep')
+          return stores[store].sweep(
+            { idleBeforeMs: Date.now() + 1e7, expires: true },
+            expect.fail as () => void,
+          );
         return stores[store].change(name, address, decide);
       });
       await Promise.all(run);
@@ -97,7 +113,9 @@ describeWithPostgres('PostgreSQL', () => {
       expect(await usage()).toEqual(charges.byPayer);
       // The database's own count is the same, also if two processes repair a wrong one at once.
       await sql(url, 'update peerloom_usage set bytes = 7');
-      await Promise.all(stores.map(store => store.sweep(0, expect.fail as () => void)));
+      await Promise.all(
+        stores.map(store => store.sweep({ idleBeforeMs: 0, expires: false }, expect.fail as () => void)),
+      );
       expect(await usage()).toEqual(charges.byPayer);
     });
     await fc.assert(property, { numRuns: 20 });
@@ -178,11 +196,34 @@ describeWithPostgres('PostgreSQL', () => {
     await expect(openStore(`${url}x`)).rejects.toThrow('does not exist');
     await expect(openStore(url.replace('peerloom@', 'nobody@'))).rejects.toThrow('"nobody"');
     await (await openStore(url)).close();
-    await sql(url, 'update peerloom_schema set version = 2');
-    await expect(openStore(url)).rejects.toThrow('version 2');
+    await sql(url, 'update peerloom_schema set version = 3');
+    await expect(openStore(url)).rejects.toThrow('version 3');
   });
 
-  test('the tables of version 1 keep their names and columns', async () => {
+  test('the tables of 1.5.0 are read as they are by a command, and migrated whole by a server', async () => {
+    const dump = join(newFolder(), 'dump.sql');
+    writeFileSync(dump, gunzipSync(readFileSync(releasedPath('92b35a42', 'mailboxes.sql.gz'))));
+    await runTool('psql', '--set=ON_ERROR_STOP=1', '--file', dump, url);
+    const contents = async (location: string) => {
+      const store = await storeAt(location, 'source');
+      const all = new Map<string, unknown>();
+      for await (const { name } of store.scan(expect.fail as () => void))
+        all.set(name, await store.read(name, parts => parts));
+      await store.close();
+      return all;
+    };
+    const version = () => sql(url, 'select version from peerloom_schema');
+    const released = await contents(releasedPath('92b35a42', 'mailboxes'));
+    expect(released.size).toBeGreaterThan(0);
+    expect([await contents(url), await version()]).toEqual([released, [{ version: 1 }]]);
+    const [{ port }] = await Promise.all([start(), start()]);
+    await expect.poll(version, { timeout: 30_000 }).toEqual([{ version: 2 }]);
+    expect(await contents(url)).toEqual(released);
+    expect(await new Uploader(port).put(randomBytes(100), { isPointer: true })).toBe('stored');
+    expect(warn).not.toHaveBeenCalledWith(expect.stringContaining('failed'));
+  }, 60_000);
+
+  test('the tables of version 2 keep their names and columns', async () => {
     const ana = new Uploader((await start()).port);
     await ana.put(Buffer.from('part'));
     const columns = await sql<{ line: string }>(
@@ -191,7 +232,7 @@ describeWithPostgres('PostgreSQL', () => {
        from information_schema.columns where table_schema = 'public' group by table_name order by 1`,
     );
     expect(columns.map(({ line }) => line)).toEqual([
-      'peerloom_mailbox: name bytea, visited_at timestamptz, is_blocked bool',
+      'peerloom_mailbox: name bytea, visited_at timestamptz, is_blocked bool, is_pointer bool',
       'peerloom_marker: id text, renewed_at timestamptz',
       'peerloom_part: mailbox bytea, id bytea, number int8, owner bytea, payer bytea, is_lock bool, size int4, bytes bytea',
       'peerloom_schema: version int4',

@@ -10,7 +10,8 @@ import { toHex } from '../../src/base/bytes.ts';
 import { mailboxPartBytesMax, mailboxPartsMax } from '../../src/base/limits.ts';
 import type { Refusal } from '../../src/services/mailbox/messages.ts';
 import { Database, isAway, type Transaction } from './database.ts';
-import { locks, type Query } from './schema.ts';
+import { chooseEvicted, type RoomNeeded } from './eviction.ts';
+import { locks, migrate, type Query } from './schema.ts';
 import {
   binary,
   bytesOfParts,
@@ -19,6 +20,7 @@ import {
   deleteParts,
   entriesOf,
   insertPart,
+  listIdle,
   listParts,
   lockMailbox,
   miscounts,
@@ -41,6 +43,7 @@ import {
   type MailboxPage,
   type SettingKey,
   type StoredPart,
+  type SweepRule,
 } from './store.ts';
 
 /** The host's total is summed this often. One row for it would make all puts wait for each other's commit. */
@@ -48,6 +51,9 @@ const totalEveryMs = 2000;
 const mailboxesPerPage = 100;
 /** A full disk and a read-only database. Reading goes on in both. */
 const unwritableStates = ['53100', '25006'];
+
+/** The last visit can be up to one step later than the stored one. */
+const storedBefore = (idleBeforeMs: number): Date => new Date(idleBeforeMs - visitStepMs);
 
 export class PostgresStore implements DurableStore {
   readonly #database: Database;
@@ -160,9 +166,14 @@ export class PostgresStore implements DurableStore {
     });
     if (typeof parts === 'string') return parts;
     if (visitMs !== undefined && visitedMs < visitMs - visitStepMs) {
-      const isGone = await this.#note(name, 'visited_at = $2', new Date(visitMs));
+      const visited = await this.#note(name, query =>
+        query('update peerloom_mailbox set visited_at = $2 where name = $1 returning 1', [
+          binary(name),
+          new Date(visitMs),
+        ]),
+      );
       // The caller must not rely on parts that were deleted before its visit counted.
-      if (isGone) return [];
+      if (visited?.length === 0) return [];
     }
     const damaged = parts.filter(part => part.bytes !== undefined && !isIntact(part, part.bytes));
     if (damaged.length === 0) return parts;
@@ -170,16 +181,46 @@ export class PostgresStore implements DurableStore {
     return parts.filter(part => !damaged.includes(part));
   }
 
-  /** Updates a mailbox's row, unless the database cannot be written. Resolves with true if the row is gone. */
-  async #note(name: string, assignment: string, value: unknown): Promise<boolean> {
-    const text = `update peerloom_mailbox set ${assignment} where name = $1 returning 1`;
-    const update = ({ query }: Transaction) => query(text, [binary(name), value]);
+  async markPointer(name: string): Promise<void> {
+    await this.#note(name, async query => {
+      await migrate(query);
+      await query('update peerloom_mailbox set is_pointer = true where name = $1 and not is_pointer', [
+        binary(name),
+      ]);
+    });
+  }
+
+  /** Updates a mailbox's row. Resolves with undefined if the database cannot be written. */
+  async #note<Result>(name: string, update: (query: Query) => Promise<Result>): Promise<Result | undefined> {
     try {
-      return (await this.#database.transaction('visit', update, `visit ${name}`)).length === 0;
+      return await this.#database.transaction('visit', ({ query }) => update(query), `visit ${name}`);
     } catch (error) {
-      if (error instanceof DatabaseFailure && unwritableStates.includes(error.code)) return false;
+      if (error instanceof DatabaseFailure && unwritableStates.includes(error.code)) return undefined;
       throw error;
     }
+  }
+
+  async evict(needed: RoomNeeded): Promise<number | undefined> {
+    const before = storedBefore(needed.idleBeforeMs);
+    const evict = async ({ query, endWith }: Transaction): Promise<number | undefined> => {
+      await migrate(query);
+      // Each eviction must see the room that the last has made.
+      await query('select pg_advisory_xact_lock($1)', [locks.eviction]);
+      const used = { payerBytes: await usageOf(query, needed.payer), hostBytes: await totalOf(query) };
+      const chosen = await chooseEvicted(needed, used, payer => listIdle(query, before, payer));
+      if (chosen === undefined) return undefined;
+      const names = chosen.map(({ name }) => binary(name));
+      const stillIdle = await query(
+        'select from peerloom_mailbox where name = any ($1) and visited_at < $2 and not is_blocked for update',
+        [names, before],
+      );
+      if (stillIdle.length < names.length) return 0;
+      endWith(chargeStatement(await deleteMailboxes(query, names)));
+      return names.length;
+    };
+    const count = await this.#database.transaction('upkeep', evict, 'eviction');
+    if (count !== undefined) this.#summed = undefined;
+    return count;
   }
 
   block(name: string): Promise<readonly StoredPart[]> {
@@ -201,13 +242,15 @@ export class PostgresStore implements DurableStore {
     return this.#database.transaction(blocks ? 'upkeep' : 'write', remove, name);
   }
 
-  async sweep(expiredMs: number): Promise<void> {
+  async sweep({ idleBeforeMs, expires }: SweepRule): Promise<void> {
+    await this.#database.transaction('upkeep', ({ query }) => migrate(query));
     const expirePage = async ({ query, endWith }: Transaction): Promise<number> => {
       // A row that is locked is being visited, or deleted by another process.
       const rows = await query<MailboxRow>(
         `select name from peerloom_mailbox where visited_at < $1 and not is_blocked
+         and ($3 or not exists (select from peerloom_part where mailbox = name))
          limit $2 for update skip locked`,
-        [new Date(expiredMs), mailboxesPerPage],
+        [storedBefore(idleBeforeMs), mailboxesPerPage, expires],
       );
       const names = rows.map(({ name }) => name);
       endWith(chargeStatement(await deleteMailboxes(query, names)));
@@ -291,6 +334,7 @@ export class PostgresStore implements DurableStore {
   /** One transaction, so that a copy that is interrupted leaves nothing. */
   fill(settings: ReadonlyMap<SettingKey, Uint8Array>, pages: AsyncIterable<MailboxPage>): Promise<void> {
     return this.#database.transaction('fill', async ({ query, endWith }) => {
+      await migrate(query);
       await query('lock table peerloom_mailbox in exclusive mode');
       // It excludes a server's recount.
       await query('select pg_advisory_xact_lock($1)', [locks.recount]);
@@ -300,10 +344,10 @@ export class PostgresStore implements DurableStore {
           'insert into peerloom_setting values ($1, $2) on conflict (key) do update set value = $2',
           [key, value],
         );
-      for await (const { name, visitedMs, isBlocked, parts, drops } of pages) {
+      for await (const { name, visitedMs, isBlocked, isPointer, parts, drops } of pages) {
         await query(
-          'insert into peerloom_mailbox values ($1, $2, $3) on conflict (name) do update set is_blocked = $3',
-          [binary(name), new Date(visitedMs), isBlocked],
+          'insert into peerloom_mailbox values ($1, $2, $3, $4) on conflict (name) do update set is_blocked = $3',
+          [binary(name), new Date(visitedMs), isBlocked, isPointer],
         );
         await deleteParts(query, name, drops);
         for (const part of parts) await insertPart(query, name, part);

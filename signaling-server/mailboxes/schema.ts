@@ -4,7 +4,8 @@ import { DatabaseFailure } from './store.ts';
 /** Runs one statement. Rejects with a `DatabaseFailure`. */
 export type Query = <Row = never>(text: string, values?: readonly unknown[]) => Promise<Row[]>;
 
-const schemaVersion = 1;
+const schemaVersion = 2;
+/** Version 1. New tables take the same migration as old ones. */
 const tables = `
   create table peerloom_schema (version int not null);
   insert into peerloom_schema values (1);
@@ -32,10 +33,17 @@ const tables = `
   create table peerloom_usage (payer bytea primary key, bytes bigint not null);
   create table peerloom_marker (id text primary key, renewed_at timestamptz not null)`;
 
+const toVersion2 = `
+  alter table peerloom_mailbox add is_pointer boolean not null default false;
+  create index on peerloom_mailbox (is_pointer, visited_at, name) where not is_blocked;
+  create index on peerloom_part (payer, mailbox);
+  update peerloom_schema set version = 2`;
+
 /** Advisory locks. Other programs in the database are unlikely to use these: the first is "peerloom" in ASCII. */
 export const locks = {
   schema: 0x706565726c6f6f6dn,
   recount: 0x706565726c6f6f6en,
+  eviction: 0x706565726c6f6f6fn,
 };
 
 export interface SchemaState {
@@ -72,5 +80,14 @@ export async function prepareSchema(query: Query, mayCreate: boolean): Promise<v
   if (!mayCreate) throw new Error('no server has stored mailboxes there.');
   // Processes that start together would otherwise all create the tables.
   await query('select pg_advisory_xact_lock($1)', [locks.schema]);
-  if (!(await exists())) await query(tables);
+  if (!(await exists())) await query(`${tables}; ${toVersion2}`);
+}
+
+/** Tables of version 1, from an earlier release or its dump, serve puts and fetches as they are. */
+export async function migrate(query: Query): Promise<void> {
+  const isOld = async (): Promise<boolean> =>
+    (await query('select from peerloom_schema where version = 1')).length > 0;
+  if (!(await isOld())) return;
+  await query('select pg_advisory_xact_lock($1)', [locks.schema]);
+  if (await isOld()) await query(toVersion2);
 }

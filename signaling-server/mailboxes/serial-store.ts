@@ -3,6 +3,7 @@
  * within this process only, and counts the quotas in memory.
  */
 import type { Refusal } from '../../src/services/mailbox/messages.ts';
+import { chooseEvicted, type IdleMailbox, type RoomNeeded } from './eviction.ts';
 import {
   Charges,
   partsAfter,
@@ -10,21 +11,40 @@ import {
   type Choose,
   type Decide,
   type ListedPart,
+  type MailboxEntry,
   type MailboxStore,
   type OnUnreadable,
   type StoredPart,
+  type SweepRule,
 } from './store.ts';
 import { Turns } from './turns.ts';
 
 /** How often a read lists the mailbox again because a part has gone while it was being read. */
 const relistsMax = 3;
 
+/** The turn of sweeps and evictions, which would otherwise count a deletion twice or never. */
+const upkeep = 'upkeep';
+
+interface Idle extends IdleMailbox, Pick<MailboxEntry, 'visitedMs' | 'isPointer'> {
+  /** Undefined if it has several. */
+  readonly payer: string | undefined;
+}
+
+function idleOf({ name, visitedMs, isPointer, parts }: MailboxEntry): Idle {
+  const { total, byPayer } = new Charges().move([], parts);
+  const [payer] = byPayer.keys();
+  const isSole = parts.every(part => part.payer === payer);
+  return { name, visitedMs, isPointer, bytes: total, payer: isSole ? payer : undefined };
+}
+
 export abstract class SerialStore implements MailboxStore {
   protected abstract readonly salt: Uint8Array;
-  /** By mailbox. */
+  /** By mailbox, and `upkeep`. */
   readonly #turns = new Turns();
   /** As of the last sweep, with this process's puts since. */
   #used = new Charges();
+  /** As of the last sweep, in the order of eviction. Searching the medium would take seconds for each put. */
+  #idle: readonly Idle[] = [];
   /** Puts wait for it, since the quotas are unknown until then. It never rejects. */
   #firstSweep: Promise<unknown> | undefined;
   #isClosed = false;
@@ -37,11 +57,15 @@ export abstract class SerialStore implements MailboxStore {
   abstract add(name: string, part: StoredPart, bytes: Uint8Array): Promise<void>;
   abstract drop(name: string, parts: readonly StoredPart[]): Promise<void>;
   abstract visit(name: string, wallMs: number): Promise<void>;
-  /** Deletes the mailboxes that were last visited before `expiredMs`, and lists the parts of each other. */
-  protected abstract expire(
-    expiredMs: number,
+  abstract markPointer(name: string): Promise<void>;
+  /** Undefined if it is gone or blocked. */
+  protected abstract entryOf(name: string): Promise<MailboxEntry | undefined>;
+  /** Every mailbox that is not blocked, for a sweep. */
+  protected abstract entries(
     onUnreadable: OnUnreadable,
-  ): AsyncIterable<readonly StoredPart[]> | Iterable<readonly StoredPart[]>;
+  ): AsyncIterable<MailboxEntry> | Iterable<MailboxEntry>;
+  /** A part that has arrived since the entry was read stays. */
+  protected abstract delete(entry: MailboxEntry): Promise<void>;
   abstract probe(): Promise<void>;
 
   get usedBytes(): number {
@@ -94,18 +118,61 @@ export abstract class SerialStore implements MailboxStore {
     }
   }
 
-  sweep(expiredMs: number, onUnreadable: OnUnreadable): Promise<void> {
-    const count = async (): Promise<void> => {
-      const used = new Charges();
-      for await (const parts of this.expire(expiredMs, onUnreadable)) {
-        if (this.#isClosed) return;
-        used.move([], parts);
+  evict(needed: RoomNeeded): Promise<number | undefined> {
+    return this.#turns.run(upkeep, async () => {
+      const used = { payerBytes: this.#used.of(needed.payer), hostBytes: this.#used.total };
+      const chosen = await chooseEvicted(needed, used, payer =>
+        this.#idle.filter(idle => payer === undefined || idle.payer === payer),
+      );
+      if (chosen === undefined) return undefined;
+      for (const idle of chosen) {
+        if ((await this.#unlessChanged(idle)) !== undefined) continue;
+        // It was visited, or another process has made room. The next sweep reports what cannot be read.
+        await this.#count({ idleBeforeMs: needed.idleBeforeMs, expires: false }, () => undefined);
+        return 0;
       }
-      this.#used = used;
-    };
-    const counting = count();
+      let count = 0;
+      for (const idle of chosen) if (await this.#turns.run(idle.name, () => this.#evictOne(idle))) count++;
+      const gone = new Set(chosen);
+      this.#idle = this.#idle.filter(idle => !gone.has(idle));
+      return count;
+    });
+  }
+
+  async #unlessChanged({ name, visitedMs }: Idle): Promise<MailboxEntry | undefined> {
+    const entry = await this.entryOf(name);
+    return entry?.visitedMs === visitedMs ? entry : undefined;
+  }
+
+  async #evictOne(idle: Idle): Promise<boolean> {
+    const entry = await this.#unlessChanged(idle);
+    if (entry === undefined) return false;
+    await this.delete(entry);
+    this.#used.move(entry.parts, []);
+    return true;
+  }
+
+  sweep(rule: SweepRule, onUnreadable: OnUnreadable): Promise<void> {
+    const counting = this.#turns.run(upkeep, () => this.#count(rule, onUnreadable));
     this.#firstSweep ??= Promise.allSettled([counting]);
     return counting;
+  }
+
+  async #count({ idleBeforeMs, expires }: SweepRule, onUnreadable: OnUnreadable): Promise<void> {
+    const used = new Charges();
+    const idle: Idle[] = [];
+    for await (const entry of this.entries(onUnreadable)) {
+      if (this.#isClosed) return;
+      const isIdle = entry.visitedMs < idleBeforeMs;
+      if (isIdle && (expires || entry.parts.length === 0)) {
+        await this.delete(entry).catch(onUnreadable);
+        continue;
+      }
+      used.move([], entry.parts);
+      if (isIdle) idle.push(idleOf(entry));
+    }
+    this.#used = used;
+    this.#idle = idle.sort((a, b) => Number(a.isPointer) - Number(b.isPointer) || a.visitedMs - b.visitedMs);
   }
 
   /** Ends the first sweep, which would otherwise go on deleting after the server has stopped. */

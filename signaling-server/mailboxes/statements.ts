@@ -2,6 +2,7 @@
 import { toHex } from '../../src/base/bytes.ts';
 import { mailboxAccessBytesMax } from '../../src/base/limits.ts';
 import { blockBytes } from '../../src/services/mailbox/admission.ts';
+import type { IdleMailbox } from './eviction.ts';
 import type { Query } from './schema.ts';
 import type { MailboxEntry, StoredPart, WholePart } from './store.ts';
 
@@ -23,6 +24,8 @@ export interface MailboxRow {
   readonly name: Buffer;
   readonly visited_at: Date;
   readonly is_blocked: boolean;
+  /** From version 2 on. */
+  readonly is_pointer?: boolean;
 }
 /** Bytes as the limits count them, by payer. */
 type ByPayer = ReadonlyMap<string, number>;
@@ -95,9 +98,9 @@ export async function bytesOfParts(
 
 export async function entriesOf(query: Query, rows: readonly MailboxRow[]): Promise<MailboxEntry[]> {
   const entries = new Map(
-    rows.map(({ name, visited_at: visited, is_blocked: isBlocked }) => [
+    rows.map(({ name, visited_at: visited, is_blocked: isBlocked, is_pointer: isPointer = false }) => [
       toHex(name),
-      { name: toHex(name), visitedMs: visited.getTime(), isBlocked, parts: [] as StoredPart[] },
+      { name: toHex(name), visitedMs: visited.getTime(), isBlocked, isPointer, parts: [] as StoredPart[] },
     ]),
   );
   const text = `select ${partColumns} from peerloom_part where mailbox = any ($1) order by number`;
@@ -122,7 +125,7 @@ export async function deleteParts(query: Query, name: string, parts: readonly St
 }
 
 /** `chargesOf` as a query for `payer` and `bytes`, of the parts that meet `condition`. No list leaves the database. */
-export const chargesWhere = (condition: string): string => `
+const chargesWhere = (condition: string): string => `
   select payer,
     case when is_lock then 0 else greatest(size, ${String(blockBytes)}) end +
     case when row_number() over (partition by mailbox, owner order by number) = 1
@@ -140,6 +143,30 @@ async function sumByPayer(query: Query, charges: string, values: unknown[] = [])
 /** What the payers' rows lack of their parts' charges. It is one statement, so it compares one moment. */
 export const miscounts = (query: Query): Promise<ByPayer> =>
   sumByPayer(query, `${chargesWhere('true')} union all select payer, -bytes from peerloom_usage`);
+
+/** A `ListIdle`, for the mailboxes that were last visited before `before`. */
+export async function* listIdle(
+  query: Query,
+  before: Date,
+  payer: string | undefined,
+): AsyncIterable<IdleMailbox> {
+  const isSole = `and name in (select mailbox from peerloom_part where payer = $3)
+    and not exists (select from peerloom_part where mailbox = name and payer <> $3)`;
+  // The pages grow: most puts need one mailbox, and a limit that was lowered may take thousands.
+  for (let offset = 0; ;) {
+    const rows = await query<{ name: Buffer; bytes: string }>(
+      `select name, (select coalesce(sum(bytes), 0) from (${chargesWhere('mailbox = name')}) charges) as bytes
+       from (select * from peerloom_mailbox
+         where visited_at < $1 and not is_blocked ${payer === undefined ? '' : isSole}
+         order by is_pointer, visited_at, name offset $2::int limit $2::int + 4) idle
+       order by is_pointer, visited_at, name`,
+      [before, offset, ...(payer === undefined ? [] : [binary(payer)])],
+    );
+    if (rows.length === 0) return;
+    for (const { name, bytes } of rows) yield { name: toHex(name), bytes: Number(bytes) };
+    offset += rows.length;
+  }
+}
 
 /** Their rows must be locked. Resolves with the change of the payers' sums. */
 export async function deleteMailboxes(query: Query, names: readonly Buffer[]): Promise<ByPayer> {

@@ -6,6 +6,7 @@ import { createHash, createHmac } from 'node:crypto';
 import { chargesOf } from '../../src/services/mailbox/admission.ts';
 import { partIdOf, type Part, type Refusal } from '../../src/services/mailbox/messages.ts';
 import type { StoreSettings } from '../server.ts';
+import type { RoomNeeded } from './eviction.ts';
 
 export const hashing = { sha256: (bytes: Uint8Array) => createHash('sha256').update(bytes).digest() };
 
@@ -42,16 +43,30 @@ export type Choose = (parts: readonly StoredPart[]) => readonly StoredPart[] | R
 /** Receives the error of a mailbox that is skipped. */
 export type OnUnreadable = (error: unknown) => void;
 
+export interface SweepRule {
+  /** A mailbox that was last visited before this is idle. */
+  readonly idleBeforeMs: number;
+  /** All idle mailboxes are deleted. Otherwise only those without parts are. */
+  readonly expires: boolean;
+}
+
 /** What serving requests needs. A method rejects if the disk or the database fails. */
 export interface MailboxStore {
   /** The size of all mailboxes, as the limits count it. Other processes' changes show with a delay. */
   readonly usedBytes: number;
   /** Runs in turn with the mailbox's other changes. The change is durable when it resolves with undefined. */
   change(name: string, address: string, decide: Decide): Promise<Refusal | undefined>;
-  /** All parts, oldest first. A damaged one is deleted. `visitMs` postpones the mailbox's expiry. */
+  /** All parts, oldest first. A damaged one is deleted. `visitMs`: it counts as a visit at that time. */
   read(name: string, choose: Choose, visitMs?: number): Promise<readonly ListedPart[] | Refusal>;
-  /** Deletes the mailboxes that were last visited before `expiredMs`, and updates `usedBytes`. Blocks stay. */
-  sweep(expiredMs: number, onUnreadable: OnUnreadable): Promise<void>;
+  /** Notes that the mailbox holds a recovery code's pointer, if it exists. */
+  markPointer(name: string): Promise<void>;
+  /**
+   * Deletes the mailboxes that `chooseEvicted` names. Resolves with how many, or with undefined if they cannot make
+   * the room. After any number, 0 too, the put is worth another try.
+   */
+  evict(needed: RoomNeeded): Promise<number | undefined>;
+  /** Deletes what the rule says, and counts the quotas again. Blocks stay. */
+  sweep(rule: SweepRule, onUnreadable: OnUnreadable): Promise<void>;
   /** Rejects if a part could not be stored now. */
   probe(): Promise<void>;
   close(): Promise<void>;
@@ -62,6 +77,7 @@ export interface MailboxEntry<P extends StoredPart = StoredPart> {
   readonly visitedMs: number;
   /** It then has no parts. */
   readonly isBlocked: boolean;
+  readonly isPointer: boolean;
   readonly parts: readonly P[];
 }
 

@@ -39,6 +39,8 @@ export const vaultFormerKeysMax = 8;
 export const mailboxPartBytesMax = 768 * 1024;
 /** Parts in one mailbox. A device's first fetch lists them all, at some 50 bytes each. */
 export const mailboxPartsMax = 4096;
+/** A full host deletes no mailbox that was visited within this many days. */
+export const mailboxKeptDays = 60;
 /** The room that a mailbox reserves for each uploader's access part: the longest access list fits. */
 export const mailboxAccessBytesMax = 48 * 1024;
 /** Bytes of parts in one answer. The server holds an answer in memory while it sends it. */

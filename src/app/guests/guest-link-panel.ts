@@ -240,7 +240,7 @@ export class GuestLinkPanel {
     return html`${isFirst ? nothing : further}
       <p>
         ${document.kind === 'page' ? nothing : strings.names(link.showsNames)}
-        ${strings.expires(this.#service.keptDays)}
+        ${(this.#service.expires ? strings.expires : strings.keptUntilFull)(this.#service.keptDays)}
       </p>
       ${isLocalOnly(href) ? html`<p>${strings.localOnly}</p>` : nothing}
       <div class="actions">

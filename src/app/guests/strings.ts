@@ -151,6 +151,12 @@ export const strings = {
       '{days, plural, one {The link expires if nobody opens it or this space for {days} day. Opening the space brings it back.} other {The link expires if nobody opens it or this space for {days} days. Opening the space brings it back.}}',
       { days },
     ),
+  keptUntilFull: (days: number): string =>
+    t(
+      'guestLink.keptUntilFull',
+      'The link stops only if the server needs the room, and nobody has opened it or this space for {days, plural, one {# day} other {# days}}. Opening the space brings it back.',
+      { days },
+    ),
   sharedNames: (names: readonly string[]) =>
     t('guestLink.sharedNames', 'More than one person is called {names}. Each counts.', {
       names: listOf(names.map(quoted)),

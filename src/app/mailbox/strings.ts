@@ -14,6 +14,18 @@ export const strings = {
     'mailbox.onlyWhileOpen',
     'They can open it only while you or another member has this space open.',
   ),
+  retention: (days: number, expires: boolean): string =>
+    expires
+      ? t(
+          'mailbox.retention.fixed',
+          'The server deletes its copy after {days, plural, one {# day} other {# days}} without a visit.',
+          { days },
+        )
+      : t(
+          'mailbox.retention.whenFull',
+          'The server deletes its copy only if it needs the room, after at least {days, plural, one {# day} other {# days}} without a visit.',
+          { days },
+        ),
   lockRefused: t(
     'mailbox.lockRefused',
     'The server had no room for the change of access. Members who are away get it once they’re online with one of you.',

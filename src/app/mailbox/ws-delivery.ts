@@ -38,6 +38,9 @@ const styles = css`
     color: var(--thread);
     font-weight: 600;
   }
+  .retention {
+    color: var(--ink-2);
+  }
   b {
     font-weight: 600;
   }
@@ -114,7 +117,7 @@ export class WsDelivery extends LitElement {
   }
 }
 
-function stateOf({ view: status }: MailboxSession, view: SessionView): TemplateResult {
+function stateOf({ view: status, host }: MailboxSession, view: SessionView): TemplateResult {
   const { tone, strong, rest }: MailboxStrings = status.isOn
     ? mailboxStrings(status, view.isReader)
     : { tone: 'calm', strong: strings.onlyWhileOpen, rest: copiesText(view) };
@@ -123,6 +126,7 @@ function stateOf({ view: status }: MailboxSession, view: SessionView): TemplateR
   return html`<span class=${tone}>${icon}</span>
     <div>
       <p><b>${strong}</b> ${rest} ${status.isLockRefused ? strings.lockRefused : ''}</p>
+      ${status.isOn && status.isOffered === true ? html`<p class="retention">${strings.retention(host.keptDays, host.expires)}</p>` : nothing}
       ${errorDetails(status.localError)}
     </div>`;
 }

@@ -236,7 +236,7 @@ export const strings = {
       if (untilMs !== undefined)
         return t(
           'safety.code.coverage.bringsBackFrom',
-          'Brings it back from the server until {date}. Each visit by a member extends that',
+          'Brings it back from the server at least until {date}. Each visit by a member extends that',
           { date: dateOf(untilMs) },
         );
       return hasOthers
@@ -287,7 +287,7 @@ export const strings = {
     nothing: {
       answered: t(
         'safety.bring.nothing.answered',
-        'Nothing found yet. If you made a newer code, use that. Otherwise leave this open and ask a member to open the space, or start again and add a backup file. The server deletes its copy when nobody opens a space for a long time, usually 60 days.',
+        'Nothing found yet. If you made a newer code, use that. Otherwise leave this open and ask a member to open the space, or start again and add a backup file. A server may delete its copy of a space that nobody has opened for a long time, usually only when it is full.',
       ),
       unreachable: t(
         'safety.bring.nothing.unreachable',

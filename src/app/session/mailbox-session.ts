@@ -16,6 +16,8 @@ export interface MailboxView extends MailboxStatus, Promises {
 
 export interface MailboxSession extends Mailbox {
   readonly view: MailboxView;
+  /** After `keptDays` without a visit the server's copy `expires`, or else may go if the server is full. */
+  readonly host: { readonly keptDays: number; readonly expires: boolean };
   /** Like `sync`, but it waits only some seconds. */
   catchUp(): Promise<void>;
   /** The host offers a mailbox, the space is about to be shared for the first time, and nobody has chosen. */

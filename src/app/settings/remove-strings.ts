@@ -32,7 +32,7 @@ export const strings = {
   staysTitle: t('removeSpace.staysTitle', 'The server still has this space'),
   stays: t(
     'removeSpace.stays',
-    'Its copy couldn’t be deleted: the server doesn’t answer, or another device uses it too. Anyone with the link can open the space until that copy expires.',
+    'Its copy couldn’t be deleted: the server doesn’t answer, or another device uses it too. Anyone with the link can open the space until the server deletes that copy.',
   ),
   otherTabs: t('removeSpace.otherTabs', 'This space is open in another tab. Close that tab first.'),
   no: t('removeSpace.no', 'Keep it'),

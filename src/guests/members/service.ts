@@ -172,6 +172,10 @@ export class GuestService implements Service {
   get keptDays(): number {
     return this.#sources.mailbox.host.keptDays;
   }
+  /** The host then deletes it. Otherwise it does so only if it needs the room. */
+  get expires(): boolean {
+    return this.#sources.mailbox.host.expires;
+  }
   /** What follows `guest.html#`. */
   fragmentOf({ id, secret }: GuestLink): string {
     return secret ? encodeFragment(linkKeysOf(id, secret)) : '';

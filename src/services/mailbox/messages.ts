@@ -30,8 +30,10 @@ export const answerBytesMax = mailboxPageBytesMax + listedMax * 64;
 export const fileLimitHeader = 'peerloom-file-limit';
 /** The host's limit for one mailbox, in bytes. */
 export const limitHeader = 'peerloom-mailbox-limit';
-/** For how many days after the last visit the host keeps a mailbox. */
+/** For how many days after the last visit the host keeps a mailbox at least. */
 export const keptDaysHeader = 'peerloom-mailbox-days';
+/** `fixed`: it then deletes the mailbox. `when-full`: only if it needs the room. */
+export const expiryHeader = 'peerloom-mailbox-expiry';
 /** The host's `protocolVersion`, with which it refuses another. */
 export const versionHeader = 'peerloom-protocol';
 
@@ -46,10 +48,15 @@ export interface Part {
   readonly size: number;
 }
 
-export interface Fetch {
+interface Marking {
+  /** The mailbox holds a recovery code's pointer, so a full host deletes it last. */
+  readonly isPointer?: true;
+}
+
+export interface Fetch extends Marking {
   readonly type: 'fetch';
   readonly token: Uint8Array;
-  /** False: only a poll, which does not postpone the mailbox's expiry. */
+  /** False: only a poll, after which the mailbox is as idle as before. */
   readonly isVisit: boolean;
   /** False: list the parts, and send none. */
   readonly wantsBytes: boolean;
@@ -59,7 +66,7 @@ export interface Fetch {
   readonly delta?: { readonly anchors: readonly string[]; readonly wanted: readonly string[] };
 }
 
-export interface Put {
+export interface Put extends Marking {
   readonly type: 'put';
   readonly token: Uint8Array;
   readonly owner: string;
@@ -128,6 +135,12 @@ function writeIds(writer: Writer, ids: readonly string[]): Writer {
 const readIds = (reader: Reader): string[] =>
   Array.from({ length: reader.varUint(listedMax) }, () => reader.id(partIdBytes));
 const readFlag = (reader: Reader): boolean => reader.varUint(1) === 1;
+/** A request's first flag shares its byte with `isPointer`. */
+const markedFlag = (flag: boolean, { isPointer }: Marking): number => Number(flag) + (isPointer ? 2 : 0);
+function readMarkedFlag(reader: Reader): [flag: boolean, Marking] {
+  const bits = reader.varUint(3);
+  return [bits % 2 === 1, bits >= 2 ? { isPointer: true } : {}];
+}
 
 function readVersion(reader: Reader): number {
   const version = reader.byte();
@@ -142,7 +155,7 @@ export function encodeRequest(request: Request): Uint8Array<ArrayBuffer> {
       .byte(delta ? 2 : 1)
       .byte(0)
       .bytes(request.token)
-      .byte(Number(request.isVisit));
+      .byte(markedFlag(request.isVisit, request));
     if (delta) return writeIds(writeIds(writer, delta.anchors), delta.wanted).finish();
     return writeIds(writer.byte(Number(request.wantsBytes)), request.known).finish();
   }
@@ -151,7 +164,7 @@ export function encodeRequest(request: Request): Uint8Array<ArrayBuffer> {
     .byte(1)
     .bytes(request.token)
     .id(request.owner)
-    .byte(Number(request.isLock));
+    .byte(markedFlag(request.isLock, request));
   writeIds(writeIds(writer, request.replaces), request.seenLocks);
   writer.varBytes(request.bytes).bytes(request.signature);
   if (request.label) writer.varBytes(request.label);
@@ -164,7 +177,8 @@ export function decodeRequest(bytes: Uint8Array): Decoded<Request> {
     const isPut = readFlag(reader);
     const token = reader.bytes(keyBytes);
     if (!isPut) {
-      const fetch = { type: 'fetch', token, isVisit: readFlag(reader) } as const;
+      const [isVisit, marking] = readMarkedFlag(reader);
+      const fetch = { type: 'fetch', token, isVisit, ...marking } as const;
       if (version === 1) return { ...fetch, wantsBytes: readFlag(reader), known: readIds(reader) };
       return {
         ...fetch,
@@ -173,12 +187,14 @@ export function decodeRequest(bytes: Uint8Array): Decoded<Request> {
         delta: { anchors: readIds(reader), wanted: readIds(reader) },
       };
     }
-    const [owner, isLock] = [reader.id(keyBytes), readFlag(reader)];
+    const owner = reader.id(keyBytes);
+    const [isLock, marking] = readMarkedFlag(reader);
     return {
       type: 'put',
       token,
       owner,
       isLock,
+      ...marking,
       replaces: readIds(reader),
       seenLocks: readIds(reader),
       bytes: reader.varBytes(requestBytesMax),

@@ -35,12 +35,13 @@ export type MailboxFailure =
   | 'must-update'
   | 'server-outdated';
 
-/** An answer comes with the host's headers: `limitHeader`, `fileLimitHeader` and `keptDaysHeader`. */
+/** An answer comes with the host's headers: `limitHeader`, `fileLimitHeader`, `keptDaysHeader` and `expiryHeader`. */
 export type Reply =
   | (Answer & {
       readonly bytesMax?: number;
       readonly fileBytesMax?: number;
       readonly keptDays?: number;
+      readonly expires?: boolean;
     })
   | { readonly type: 'refused'; readonly reason: MailboxFailure };
 

@@ -1,9 +1,10 @@
 /** The server's own mailbox host and codecs, on a folder in memory. */
 import { Mailboxes } from '../../../signaling-server/mailboxes/mailboxes.ts';
 import { SerialStore } from '../../../signaling-server/mailboxes/serial-store.ts';
-import type { StoredPart } from '../../../signaling-server/mailboxes/store.ts';
+import type { MailboxEntry, StoredPart } from '../../../signaling-server/mailboxes/store.ts';
 import { Metrics } from '../../../signaling-server/limits/metrics.ts';
 import { defaultLimits } from '../../../signaling-server/limits/limits.mjs';
+import { mailboxKeptDays } from '../../base/limits.ts';
 import type { Clock } from '../../base/ports.ts';
 import {
   decodeAnswer,
@@ -21,6 +22,7 @@ export type Parts = Map<string, { readonly part: StoredPart; readonly bytes: Uin
 interface Mailbox {
   readonly parts: Parts;
   visitedMs: number;
+  isPointer?: boolean;
 }
 
 const malformed: Reply = { type: 'refused', reason: 'malformed' };
@@ -32,7 +34,8 @@ export class VirtualHost {
   readonly uploaders = new Map<string, string>();
   /** The names of the mailboxes that the operator has blocked. */
   readonly blocked = new Set<string>();
-  readonly limits = { ...defaultLimits };
+  /** Mailboxes go as early as the default rule lets a full host delete them. */
+  readonly limits = { ...defaultLimits, mailboxDays: mailboxKeptDays };
   readonly mailboxes: Mailboxes;
   /** Simulated files have up to 1,000 bytes. */
   fileBytesMax = 970;
@@ -64,7 +67,7 @@ export class VirtualHost {
     if (this.intercept !== undefined) return this.intercept(request, address, serve);
     const answer = decodeAnswer(encodeAnswer(await serve()));
     return answer.ok
-      ? { ...answer.value, fileBytesMax: this.fileBytesMax, keptDays: this.limits.mailboxDays }
+      ? { ...answer.value, fileBytesMax: this.fileBytesMax, ...this.mailboxes.retention }
       : malformed;
   }
 
@@ -118,18 +121,33 @@ class MemoryStore extends SerialStore {
   probe(): Promise<void> {
     return Promise.resolve();
   }
-  protected expire(expiredMs: number): StoredPart[][] {
-    const { folder } = this.#host;
-    for (const [name, { visitedMs }] of folder)
-      if (visitedMs < expiredMs && folder.delete(name)) this.#host.expired++;
-    return [...folder.keys()].map(name => this.#host.partsOf(name));
+  markPointer(name: string): Promise<void> {
+    const mailbox = this.#host.folder.get(name);
+    if (mailbox !== undefined) mailbox.isPointer = true;
+    return Promise.resolve();
+  }
+  protected entryOf(name: string): Promise<MailboxEntry | undefined> {
+    return Promise.resolve(this.entries().find(entry => entry.name === name));
+  }
+  protected entries(): MailboxEntry[] {
+    return [...this.#host.folder].map(([name, { visitedMs, isPointer = false }]) => ({
+      name,
+      visitedMs,
+      isPointer,
+      isBlocked: false,
+      parts: this.#host.partsOf(name),
+    }));
+  }
+  protected delete({ name }: MailboxEntry): Promise<void> {
+    if (this.#host.folder.delete(name)) this.#host.expired++;
+    return Promise.resolve();
   }
 
   #edit(name: string, edit: (parts: Parts) => unknown): Promise<void> {
     const { folder } = this.#host;
     const parts = folder.get(name)?.parts ?? (new Map() as Parts);
     edit(parts);
-    folder.set(name, { parts, visitedMs: this.#clock.wallMs() });
+    folder.set(name, { ...folder.get(name), parts, visitedMs: this.#clock.wallMs() });
     return Promise.resolve();
   }
 }

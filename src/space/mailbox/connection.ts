@@ -2,6 +2,7 @@
  * Which server hosts the space's mailboxes, and the settings that it has reported. It survives key rotations.
  */
 import { RoundTripEstimate } from '../../base/deadlines.ts';
+import { mailboxKeptDays } from '../../base/limits.ts';
 import { HostClient } from '../../services/mailbox/host-client.ts';
 import type { Request } from '../../services/mailbox/messages.ts';
 import type { MailboxFailure, Reply } from '../../services/mailbox/ports.ts';
@@ -21,7 +22,9 @@ export class MailboxConnection {
   /** Undefined until a server has answered. */
   isOffered: boolean | undefined;
   /** For how long the host keeps a mailbox that nobody visits. It is the usual time until the host has answered. */
-  keptDays = 60;
+  keptDays = mailboxKeptDays;
+  /** The host then deletes it. Otherwise it does so only if it needs the room. */
+  expires = false;
   /** The host's limit for one mailbox, if it has reported one. */
   bytesMax: number | undefined;
   readonly roundTrip = new RoundTripEstimate();
@@ -58,6 +61,7 @@ export class MailboxConnection {
       this.roundTrip.sample(clock.monotonicMs() - sentMs);
     if ('bytesMax' in reply) this.bytesMax = reply.bytesMax;
     if ('keptDays' in reply) this.keptDays = reply.keptDays ?? this.keptDays;
+    if ('expires' in reply) this.expires = reply.expires ?? this.expires;
     return reply;
   }
 

@@ -12,8 +12,15 @@ import { nobleCrypto } from '../../base/crypto.ts';
 import { bytesIn } from '../../sync/access/keyring.ts';
 import { invitationOf } from '../link.ts';
 import { codesAtStake, pairingsOf } from '../access/removal.ts';
-import { indexTokenOf, putOf } from './boxes.ts';
-import { fingerprintOf, formatCode, newCodeSecret, parseCode, recoveryCodeOf } from './code.ts';
+import { indexTokenOf, putOf, tokenOf } from './boxes.ts';
+import {
+  fingerprintOf,
+  formatCode,
+  mailboxSecretOf,
+  newCodeSecret,
+  parseCode,
+  recoveryCodeOf,
+} from './code.ts';
 import { lossStateOf } from './lost-device.ts';
 import { findSpaces, rendezvousOf } from './recover.ts';
 import { openPointer } from './pointer.ts';
@@ -316,6 +323,26 @@ test(
     await bo.openAll();
     world.host.isDown = true;
     await recovered(world, code);
+  }),
+);
+
+test(
+  '[MAIL5] the host knows a code’s pointer and index from the space’s mailbox, also those that were stored unmarked',
+  rest,
+  story(async ({ world, ana, code }) => {
+    const { folder } = world.host;
+    const marked = () => [...folder].flatMap(([name, { isPointer }]) => (isPointer === true ? name : []));
+    await ana.openAll();
+    const pointers = marked();
+    expect(pointers).toHaveLength(2);
+    expect(pointers).toContain(
+      mailboxNameOf(nobleCrypto, tokenOf(mailboxSecretOf(code.key, clubOn(ana).runtime.spaceId))),
+    );
+    expect(pointers).not.toContain(clubOn(ana).mailboxName);
+    for (const mailbox of folder.values()) mailbox.isPointer = false;
+    await ana.crash();
+    await ana.openAll();
+    expect(marked()).toEqual(pointers);
   }),
 );
 

@@ -3,6 +3,7 @@
  * them: on the server, and in the codes' signaling rooms (LOCK31).
  */
 import { fromHex } from '../../base/bytes.ts';
+import { mailboxKeptDays } from '../../base/limits.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
 import { decodeRequest, partIdOf } from '../../services/mailbox/messages.ts';
@@ -19,7 +20,7 @@ import type { Codes, Registration } from './codes.ts';
 
 /** One socket visits the codes' rooms in turn. */
 const visitMs = 10_000;
-/** A pointer mailbox expires like any mailbox, so a device that stays open visits it this often. */
+/** A pointer mailbox becomes idle like any mailbox, so a device that stays open visits it this often. */
 const refreshMs = 3_600_000;
 
 /** The note with which a recovering device asks in its code's room. */
@@ -31,7 +32,7 @@ export type Reach = 'server' | 'members' | 'nowhere';
 
 export class PointerHosts {
   /** For how long the host keeps a mailbox that nobody visits. It is the usual time until the host has answered. */
-  keptDays = 60;
+  keptDays = mailboxKeptDays;
   readonly #context: Context;
   readonly #codes: Codes;
   /** By pointer: when the server last had it, by the wall clock, which runs on while a laptop sleeps. */
@@ -57,7 +58,7 @@ export class PointerHosts {
   }
 
   /**
-   * When the code's pointer mailbox expires, unless a member opens the space before. Undefined if the server
+   * When the host may delete the code's pointer mailbox, unless a member opens the space before. Undefined if the server
    * lacks the pointer.
    */
   expiryMsOf(key: RecoveryKey): number | undefined {
@@ -81,11 +82,12 @@ export class PointerHosts {
   ): Promise<MailboxFailure | undefined> {
     this.keptDays = keptDays;
     const wallMs = this.#context.platform.clock.wallMs();
+    const marking: MailboxPorts = { ...ports, request: sent => ports.request({ ...sent, isPointer: true }) };
     for (const [pointer, { key, anchor }] of this.#pointers) {
       const isFresh = Math.abs(wallMs - (this.#depositedMs.get(pointer) ?? 0)) < refreshMs;
       if (!ready.has(pointer) || (isFresh && !this.#isInDoubt)) continue;
       const failure =
-        (await putPointer(ports, key, bytesIn(pointer))) ?? (anchor && (await putListing(ports, anchor)));
+        (await putPointer(marking, key, bytesIn(pointer))) ?? (anchor && (await putListing(marking, anchor)));
       if (failure === undefined) this.#depositedMs.set(pointer, wallMs);
       else this.#depositedMs.delete(pointer);
       if (failure === 'unreachable' || failure === 'rate' || failure === 'disk') return failure;

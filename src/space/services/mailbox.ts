@@ -94,7 +94,7 @@ export class MailboxService implements Mailbox, Service {
     return statusOf(context, exchange, this.#status.isFirstFetchDone);
   }
   /** @internal The server, for others that use it. */
-  get host(): Readonly<Pick<MailboxConnection, 'fetchedFrom' | 'keptDays'>> {
+  get host(): Readonly<Pick<MailboxConnection, 'fetchedFrom' | 'keptDays' | 'expires'>> {
     return this.#shared.connection;
   }
   /** @internal It does not double: the requests go on, and their late answers lengthen it. */

@@ -5,6 +5,7 @@ import {
   answerBytesMax,
   decodeAnswer,
   encodeRequest,
+  expiryHeader,
   fileLimitHeader,
   type Request,
   keptDaysHeader,
@@ -61,7 +62,7 @@ export async function requestOf(
           ...answer.value,
           ...(bytesMax >= 0 && { bytesMax }),
           ...(fileBytesMax >= 0 && { fileBytesMax }),
-          ...(keptDays >= 0 && { keptDays }),
+          ...(keptDays >= 0 && { keptDays, expires: response.headers.get(expiryHeader) === 'fixed' }),
         }
       : { type: 'refused', reason: failureOf(response) };
   } catch {

@@ -51,7 +51,18 @@ const plainCommand = isPackage ? 'peerloom' : 'npm start';
 export const localMailboxesVariable = 'PEERLOOM_LOCAL_MAILBOXES';
 const localMailboxLimits = { mailboxMegabytes: 32, mailboxFileMegabytes: 5, mailboxMegabytesInAll: 128 };
 /** Every other option is a host's, or decides about mailboxes itself. */
-const plainOptions = ['port', 'limit'];
+const plainOptions = [
+  'port',
+  'limit',
+  'no-stun',
+  'stun',
+  'turn',
+  'no-relay',
+  'no-y-webrtc',
+  'notice',
+  'contact',
+];
+const LOOPBACK = /^(?:localhost|::1|127(?:\.[0-9]{1,3}){3})$/i;
 
 const DEFAULT_PORT = 8080;
 
@@ -113,7 +124,7 @@ const options = {
     },
   },
   'no-mailboxes': {
-    help: 'offer no mailboxes. Without options, a clone offers small ones to this computer only',
+    help: 'offer no mailboxes. By default a clone offers small ones to this computer only',
     set: value => delete value.mailboxLocation,
   },
   push: {
@@ -299,7 +310,9 @@ export function readOptions(args, env) {
   const all = [...argsOfEnvironment(inEnvironment, env), ...args];
   const read = readCommandLine(options, all, value, flag => `"${flag}" is not an option. Usage:\n\n${usage}`);
   if (!read.ok) return read;
-  const isPlain = [...read.given].every(name => plainOptions.includes(name));
+  const isPlain = [...read.given].every(name =>
+    name === 'host' ? LOOPBACK.test(value.host) : plainOptions.includes(name),
+  );
   if (value.staticDir !== undefined && value.also.length === 0)
     return refuse('--static needs a server at which its pages meet: --also wss://loom.example.net.');
   if (isPlain && env[localMailboxesVariable]) {

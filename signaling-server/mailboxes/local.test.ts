@@ -20,7 +20,7 @@ test('a plain start has small local mailboxes, and --mailboxes keeps its own lim
 
 test.each([
   ['no-mailboxes', undefined],
-  ['host', '127.0.0.1'],
+  ['host', '192.0.2.7'],
   ['origin', 'https://loom.example.org'],
   ['trusted-hops', '1'],
   ['also', 'wss://loom.example.net'],
@@ -31,6 +31,12 @@ test.each([
   expect(optionsOf([`--${name}`, ...(value ? [value] : [])]).mailboxLocation).toBeUndefined();
   expect(optionsOf([], { [variable]: value ?? '1' }).mailboxLocation).toBeUndefined();
 });
+
+test.each(['--host 127.0.0.1 --no-stun', '--host localhost', '--host ::1', '--no-relay --no-y-webrtc'])(
+  '%s keeps them',
+  args =>
+    expect(optionsOf(args.split(' '))).toMatchObject({ mailboxLocation: 'local', areMailboxesLocal: true }),
+);
 
 test('they serve only unproxied loopback clients', () => {
   const host = 'localhost:8080';

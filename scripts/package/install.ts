@@ -27,7 +27,7 @@ export async function installPackage(folder: string, home: string): Promise<void
   writeCommands(packed);
   mkdirSync(join(packed, 'dist'));
   writeFileSync(join(packed, 'dist', 'index.html'), '<!doctype html><title>Peerloom</title>\n');
-  const alone = files.filter(name => !/\/$|\.md$/.test(name));
+  const alone = files.filter(name => !/^!|\/$|\.md$/.test(name));
   for (const name of [
     ...alone,
     'package.json',

@@ -1,7 +1,9 @@
-import { readFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { expect, test } from 'vitest';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
+import { npm } from '../../scripts/package/install.ts';
 import { readOptions } from '../options.mjs';
 
 const textOf = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
@@ -12,6 +14,25 @@ test.each(['nginx.conf', 'Caddyfile'])('the manual shows %s as e2e/hosting/hosti
 
 test('the manual shows the balancer as e2e/hosting/balancer.spec.ts runs it', () => {
   expect(textOf('docs/nats.md')).toContain(textOf('examples/hosting/balancer.Caddyfile'));
+});
+
+test('no .env file reaches the tarball or an image', { tags: 'rest', timeout: 60_000 }, async () => {
+  const clone = mkdtempSync(join(tmpdir(), 'peerloom-env-'));
+  onTestFinished(() => rmSync(clone, { recursive: true }));
+  const { name, version, files } = JSON.parse(textOf('package.json')) as Record<string, unknown>;
+  writeFileSync(join(clone, 'package.json'), JSON.stringify({ name, version, files }));
+  const compose = 'examples/hosting/cluster/compose.yaml';
+  const secrets = ['.', 'dist', 'docs', dirname(compose)].flatMap(folder =>
+    ['.env', '.env.local', 'peerloom.env'].map(file => join(folder, file)),
+  );
+  for (const path of [compose, ...secrets]) {
+    mkdirSync(join(clone, dirname(path)), { recursive: true });
+    writeFileSync(join(clone, path), 'POSTGRES_PASSWORD=secret');
+  }
+  const { stdout } = await npm(['pack', '--dry-run', '--json'], clone);
+  const [packed] = JSON.parse(stdout) as [{ files: { path: string }[] }];
+  expect(packed.files.map(({ path }) => path).sort()).toEqual([compose, 'package.json']);
+  expect(textOf('.dockerignore').split('\n')).toEqual(expect.arrayContaining(['**/.env*', '**/*.env']));
 });
 
 test('the second compose file has that balancer, and gives its processes options that they accept', () => {

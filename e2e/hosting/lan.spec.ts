@@ -115,9 +115,13 @@ test(
       status: 0,
       stderr: '',
     });
-    const args = /^ExecStart=.* peerloom (.*)/m.exec(readFileSync(unit, 'utf8'))![1]!;
+    const text = readFileSync(unit, 'utf8').replaceAll('%S', project.folder);
+    const args = /^ExecStart=.* peerloom (.*)/m.exec(text)![1]!;
+    const store = /^Environment=PEERLOOM_MAILBOXES=(.*)/m.exec(text)![1]!;
     const port = await freePort();
-    await peerloom(port, ...args.replace(/\$\{STATE_DIRECTORY\}/, project.folder).split(' '));
+    // The option would override a host's own PEERLOOM_MAILBOXES.
+    expect(args).not.toContain('--mailboxes');
+    await peerloom(port, ...args.split(' '), '--mailboxes', store);
     const proxy = await Proxy.start('caddy', { behind: port, example: 'public/Caddyfile' });
     try {
       const context = await browser.newContext({ ignoreHTTPSErrors: true });

@@ -1,4 +1,5 @@
 # Two processes without a disk behind Caddy, with NATS and PostgreSQL: docs/nats.md. In this folder of a clone:
+#   mkdir -p old-assets
 #   PEERLOOM_SITE=loom.example.org POSTGRES_PASSWORD=… docker compose up --build --detach
 # The password goes into an address, so use letters and digits only.
 name: peerloom

@@ -41,6 +41,16 @@ test('a crash says no goodbye, a restart has its disk, and a link is cut in one 
   await expect(playground.editor('Bo')).toContainText('unheard');
 });
 
+test('the devices start on a host that drops .html @rest', async ({ browser, server }) => {
+  const context = await browser.newContext(narrowScreen);
+  await context.route('**/device.html', route =>
+    route.fulfill({ status: 308, headers: { location: '/device' } }),
+  );
+  const playground = await PlaygroundPage.open(context, server.url);
+  expect(new URL((await playground.frame('Ana')).url()).pathname).toBe('/device');
+  await playground.isSound(3);
+});
+
 test('random faults violate no invariant, and leave the focus alone @rest', async ({ browser, server }) => {
   const playground = await PlaygroundPage.open(
     await browser.newContext(narrowScreen),

@@ -23,7 +23,7 @@ const { scope } = worker.registration;
 const precache = new Precache(`workbox-precache-v2-${scope}`, scope, precachedFiles);
 const fontsMax = 40;
 /** Paths that the page answers. It finds its scripts beside itself, so a deeper one is left to the server. */
-const pagePaths = /^(?!(?:signal|healthz|readyz|metrics|lab|playground)$)(?:[^./]*|index\.html)$/;
+const pagePaths = /^(?!(?:signal|healthz|readyz|metrics|lab|playground|device)$)(?:[^./]*|index\.html)$/;
 
 /** The page as it is served from the device: with the preloads that vite.config.ts has commented out. */
 async function withPreloads(page: Response): Promise<Response> {

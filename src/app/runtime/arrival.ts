@@ -62,8 +62,9 @@ export function arrive(): Arrival {
 
 function arrivalOf(route: Route | undefined, invitation: string | undefined): Arrival {
   if (!isSecureContext) return { type: 'insecure' };
-  // `device.html` is a frame of the playground.
-  const isStart = /^(?:(?:index|device)\.html)?$/.test(pathInApp(location)) && location.hash.length <= 1;
+  // `device.html` is a frame of the playground, from which a host may drop the `.html`.
+  const isStart =
+    /^(?:index\.html|device(?:\.html)?)?$/.test(pathInApp(location)) && location.hash.length <= 1;
   if (route === undefined && invitation === undefined && !isStart) return { type: 'nowhere' };
   const invited = invitation === undefined ? undefined : decodeLinkFragment(invitation);
   if (invited?.ok === false) return { type: 'bad-link', reason: invited.reason };

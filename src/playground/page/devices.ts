@@ -10,6 +10,8 @@ import { deviceMenu } from './menus.ts';
 import type { Playground } from './playground.ts';
 
 const frameAddress = 'device.html';
+/** Some hosts redirect it to `device`. The page's `frame-src` does not check the path after a redirect. */
+const framePath = /\/device(?:\.html)?$/;
 
 function statusOf({ state, raft, reading }: FramedDevice): string {
   if (state.type === 'elsewhere') return 'in another space';
@@ -23,7 +25,7 @@ function statusOf({ state, raft, reading }: FramedDevice): string {
 /** The page's policy has refused a navigation, and the browser shows its own page there. */
 function bringBack({ target }: Event): void {
   const frame = target as HTMLIFrameElement;
-  if (frame.contentDocument?.URL.includes(frameAddress) !== true) frame.src = frameAddress;
+  if (!framePath.test(frame.contentDocument?.location.pathname ?? '')) frame.src = frameAddress;
 }
 
 function frameOf(device: FramedDevice, host: FrameHost): TemplateResult {

@@ -107,7 +107,7 @@ const noConnection = 'no connection';
 
 /** The failures that waiting may cure. Any other is a mistake in the address, or in the database's setup. */
 const AWAY =
-  /^(?:E(?:CONN\w+|TIMEDOUT|PIPE|(?:HOST|NET)(?:UNREACH|DOWN))|(?:08|25|40|53|55|57)...|no answer|no connection)$/;
+  /^(?:E(?:CONN\w+|TIMEDOUT|PIPE|(?:HOST|NET)(?:UNREACH|DOWN))|080..|(?:25|40|53|55|57)...|no answer|no connection)$/;
 export const isAway = (error: unknown): boolean => error instanceof DatabaseFailure && AWAY.test(error.code);
 
 function failureOf(error: unknown): DatabaseFailure {

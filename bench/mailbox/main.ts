@@ -1,7 +1,8 @@
 /**
  * `npm run bench -- mailbox`: how long a guest waits for verified, editable text from a mailbox and from
  * a live peer, and what a thousand mailboxes cost the server in memory. `--costs` runs only the
- * rows in virtual time: traffic, parts and delays. `--stores` runs only the folder beside PostgreSQL. See bench/README.md.
+ * rows in virtual time: traffic, parts and delays. `--stores` runs only the folder beside PostgreSQL,
+ * and `--failures` a frozen process and a very large copy. See bench/README.md.
  */
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -25,6 +26,7 @@ import {
   type Target,
 } from '../report.ts';
 import { freePort, startServer } from '../server.ts';
+import { measureFailures } from './failures.ts';
 import { timeGuests } from './guests.ts';
 import { compareStores } from './stores.ts';
 import {
@@ -39,6 +41,7 @@ const { values } = parseArgs({
   options: {
     costs: { type: 'boolean', default: false },
     stores: { type: 'boolean', default: false },
+    failures: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
     runs: { type: 'string', default: '7' },
   },
@@ -100,6 +103,11 @@ async function buildServer(): Promise<void> {
   warnWhenBusy();
   await build({ root: ROOT, logLevel: 'error' });
   await buildCommands();
+}
+if (values.failures) {
+  await buildServer();
+  conclude({ suite: 'mailbox', ...(await measureFailures()) }, values.json);
+  process.exit();
 }
 if (values.stores) {
   await buildServer();

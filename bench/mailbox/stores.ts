@@ -32,10 +32,10 @@ const limits = ['requestsBurst', 'mailboxBytesBurst', 'mailboxMegabytesPerAddres
   `${name}=999999999`,
 ]);
 
-async function serve(location: string) {
+export async function serve(location: string, ...args: string[]) {
   const port = await freePort();
   const server = await startServer(
-    [join('dist-node', 'peerloom.js'), '--mailboxes', location, ...limits],
+    [join('dist-node', 'peerloom.js'), '--mailboxes', location, ...limits, ...args],
     port,
   );
   return { ...server, port, url: `http://localhost:${String(port)}/` };

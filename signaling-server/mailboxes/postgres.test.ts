@@ -70,7 +70,7 @@ describeWithPostgres('PostgreSQL', () => {
       type: fc.constantFrom('put', 'put', 'put', 'replace', 'replace', 'block', 'sweep', 'evict'),
       store: fc.constantFrom(0, 1),
       mailbox: fc.nat(3),
-      size: fc.constantFrom(10, 5000),
+      size: fc.constantFrom(0, 10, 5000),
       isLock: fc.boolean(),
       owner: fc.constantFrom('aa'.repeat(32), 'bb'.repeat(32)),
       address: fc.constantFrom('192.0.2.1', '192.0.2.2', '192.0.2.3'),

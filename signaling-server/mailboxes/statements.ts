@@ -124,11 +124,12 @@ export async function deleteParts(query: Query, name: string, parts: readonly St
   await query('delete from peerloom_part where mailbox = $1 and id = any ($2)', [binary(name), ids]);
 }
 
+const isBinding = '(not is_lock and size = 0)';
 /** `chargesOf` as a query for `payer` and `bytes`, of the parts that meet `condition`. No list leaves the database. */
 const chargesWhere = (condition: string): string => `
   select payer,
     case when is_lock then 0 else greatest(size, ${String(blockBytes)}) end +
-    case when row_number() over (partition by mailbox, owner order by number) = 1
+    case when not ${isBinding} and row_number() over (partition by mailbox, owner, ${isBinding} order by number) = 1
       then ${String(mailboxAccessBytesMax)} else 0 end as bytes
   from peerloom_part where ${condition}`;
 

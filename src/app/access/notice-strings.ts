@@ -307,7 +307,7 @@ export const strings = {
   ),
   leftovers: t(
     'lockNotice.leftovers',
-    'The server still holds what absent or removed members sent before, encrypted for the earlier link, until it is withdrawn or expires.',
+    'The server still holds uploads that this device couldn’t delete. The earlier link opens them.',
   ),
   deleteOldCopy: t('lockNotice.deleteOldCopy', 'Delete the server’s old copy'),
 

@@ -67,7 +67,11 @@ export function accessStateOf(
   };
 }
 
-function founderOf(replica: Replica, holder: Holder, { line: [first] }: Succession): DeviceId | undefined {
+export function founderOf(
+  replica: Replica,
+  holder: Holder,
+  { line: [first] }: Succession,
+): DeviceId | undefined {
   const { firstSecret, device } = holder;
   if (first !== undefined) return deviceOf(first.signer);
   if (replica.gate !== undefined || firstSecret === undefined) return undefined;

@@ -53,7 +53,7 @@ import type { Platform } from '../runtime/platform.ts';
 import { until } from '../until.ts';
 import { rootsByAdmins } from './admin-offers.ts';
 import { readCandidates } from './candidates.ts';
-import { deviceOf, accessStateOf, offerOf, signedOf } from './access-state.ts';
+import { founderOf, deviceOf, accessStateOf, offerOf, signedOf } from './access-state.ts';
 import type { Candidate, Locks, LockState, NewLock } from './api.ts';
 import { OldRooms, type EnterOldRoom } from './old-rooms.ts';
 import { ciphers, type SpaceCredentials } from './opening.ts';
@@ -209,6 +209,10 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     if (this.#state === undefined || JSON.stringify(state) !== JSON.stringify(this.#state))
       this.#state = state;
     return this.#state;
+  }
+  /** As in `state`, which itself depends on it through the codes. */
+  get founder(): DeviceId | undefined {
+    return founderOf(this.#host.driver.replica, this.#holder, this.#next);
   }
   subscribe(notify: () => void): () => void {
     return this.#subscribers.subscribe(notify);

@@ -18,7 +18,7 @@ import { idsOf, rootOf } from '../../sync/access/access.ts';
 import type { PublicKey } from '../../sync/access/records.ts';
 import type { AccessContext } from '../access/admins.ts';
 import { deviceOf } from '../access/access-state.ts';
-import type { Locks } from '../access/api.ts';
+import type { Locks, LockState } from '../access/api.ts';
 import type { RemovalContext } from '../access/removal.ts';
 import { type SignedStatement, parseStatement } from '../access/statements.ts';
 import { type Anchor, type OwnCode, isChained, readAnchor, signMine } from './anchor.ts';
@@ -51,7 +51,7 @@ export interface Registration {
   readonly anchor?: Anchor;
 }
 
-type Owner = Pick<Locks, 'link' | 'state'> & Omit<RemovalContext, 'codes'>;
+type Owner = Pick<Locks, 'link' | 'state'> & Pick<LockState, 'founder'> & Omit<RemovalContext, 'codes'>;
 
 export class Codes {
   readonly #context: AccessContext;
@@ -92,6 +92,7 @@ export class Codes {
 
   /** The registrations of replaced codes whose pointers still hold a working link. */
   exposed(): Registration[] {
+    if (this.#access.statements.find({ type: 'ended' }).length === 0) return [];
     return this.registered().filter(({ key }) => this.pointerOf(key) !== undefined && this.isEnded(key));
   }
 
@@ -136,7 +137,7 @@ export class Codes {
     const first = this.#context.driver.replica.gate && this.#context.chain()[0];
     return {
       root: first ? rootOf(first) : '',
-      founder: this.#access.state.founder ?? '',
+      founder: this.#access.founder ?? '',
       depth: first?.older.length ?? 0,
     };
   }

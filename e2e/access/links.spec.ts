@@ -28,13 +28,9 @@ test('a reading link shows the page as it is written, and nothing to write with 
   await ana.append(' Or at ten.');
   await expect(rae.page.getByRole('article')).toContainText('Or at ten.');
   await expect(person(ana, 'Rae')).toContainText('Reading');
-  for (const [writer, copies] of [
-    [rae, 'on 2 of 2 devices'],
-    [ana, 'on 1 of 1 device'],
-  ] as const) {
-    await writer.beside('History');
-    await expect(writer.page.getByRole('tabpanel')).toContainText(copies);
-  }
+  await ana.beside('History');
+  await expect(ana.page.getByRole('tabpanel')).toContainText('on 1 of 1 device');
+  await expect(rae.page.getByRole('tab', { name: 'History' })).toBeHidden();
   await button(rae, 'Share').click();
   expect(await takeLink(rae)).toBe(link);
   expect([...ana.errors, ...rae.errors]).toEqual([]);

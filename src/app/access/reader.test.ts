@@ -99,7 +99,7 @@ test('comments can be read, and the one that is chosen marks its place', { tags:
   await page.getByRole('tab', { name: 'Comments' }).click();
   await page.getByRole('button', { name: 'On Plan' }).click();
   await expect.element(page.getByRole('article').getByRole('heading')).toHaveClass('marked');
-  expect(controlsOf('ws-panel')).toEqual(['People', 'Comments', 'History', 'Close', 'On Plan']);
+  expect(controlsOf('ws-panel')).toEqual(['People', 'Comments', 'Close', 'On Plan']);
 });
 
 test('Share gives the reading link alone', { tags: 'rest' }, async () => {

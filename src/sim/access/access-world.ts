@@ -22,7 +22,7 @@ import { TraceHash } from '../trace-hash.ts';
 import { batchesInPacks } from '../year/unpack.ts';
 import { VirtualWorld } from '../year/world.ts';
 import { Booker } from './booker.ts';
-import { AccessChecker, accessCheckers } from './checker.ts';
+import { AccessChecker, accessCheckers, forReaders } from './checker.ts';
 import { AccessDevice } from './device.ts';
 import { History } from './history.ts';
 import type { LossyMesh } from './lossy-mesh.ts';
@@ -56,6 +56,7 @@ export class AccessWorld {
   readonly hash = new TraceHash();
   /** The access lists of every secret but the first. */
   readonly secrets = new Map<string, readonly BatchId[]>();
+  readonly #byReadersSecret = new Map<string, readonly BatchId[]>();
   /** By slot: the booking requests that their honest authors were shown as confirmed, and on which device. */
   readonly owners = new Map<string, Map<string, AccessDevice>>();
   /** The node that signs the last access lists. */
@@ -130,6 +131,10 @@ export class AccessWorld {
   processes(): TabView[] {
     return this.nodes.flatMap(({ process }) => process?.view ?? []);
   }
+  accessListsOf(secret: string): readonly BatchId[] | undefined {
+    return this.secrets.get(secret) ?? this.#byReadersSecret.get(forReaders(secret));
+  }
+
   /** The tab, if a person can use it now. */
   tab(index: number): TabView | undefined {
     const tab = this.process(index);
@@ -218,7 +223,7 @@ export class AccessWorld {
   }
 
   committing(tab: TabView, { transaction, sign }: CommitRequest): void {
-    const under = this.secrets.get(tab.node.device.disk.keyring?.key?.secret ?? '') ?? [];
+    const under = this.accessListsOf(tab.node.device.disk.keyring?.key?.secret ?? '') ?? [];
     const { batches = [], packs = [], packed } = transaction;
     // Packing drops outbox rows that the first one stands for (PACK4).
     if (!packed) this.check(() => this.watch.storing(tab, transaction));
@@ -245,6 +250,7 @@ export class AccessWorld {
     this.say(node.index, () => `follows ${under.map(id => id.slice(0, 8)).join(' ')}`);
     this.check(() => this.checker.moved(node, before, key.secret, under));
     this.secrets.set(key.secret, under);
+    this.#byReadersSecret.set(forReaders(key.secret), under);
     // Reopening in place reads the log, so only a restart encounters the snapshot of the earlier key.
     if (node.device.snapshotSecret !== undefined && node.random.below(2) === 0)
       writer.after(1, () => {

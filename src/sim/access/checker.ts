@@ -5,7 +5,7 @@
  */
 import { fromHex, toHex } from '../../base/bytes.ts';
 import type { BatchId, DocumentId } from '../../base/ids.ts';
-import { spaceKeysOf } from '../../base/space-keys.ts';
+import { readingSecretOf, spaceKeysOf } from '../../base/space-keys.ts';
 import type { TraceEvent } from '../../base/trace.ts';
 import type { Keyring } from '../../base/keyring.ts';
 import { isCheckpoint } from '../../replica/history/checkpoint.ts';
@@ -79,6 +79,9 @@ export function accessCheckers(world: AccessWorld): readonly SyncChecker<TabView
   ];
 }
 
+/** The same for both secrets of an access list. */
+export const forReaders = (secret: string): string => toHex(readingSecretOf(nobleCrypto, bytesIn(secret)));
+
 const short = (ids: readonly string[]): string => ids.map(id => id.slice(0, 8)).join(' and ');
 
 export class AccessChecker implements SyncChecker<TabView> {
@@ -145,9 +148,9 @@ export class AccessChecker implements SyncChecker<TabView> {
   }
 
   #mustCount(tab: TabView, written: Written): void {
-    const { history, secrets } = this.#world;
+    const { history } = this.#world;
     const { id, replicaId, sequence } = written.batch;
-    const under = secrets.get(tab.secret) ?? [];
+    const under = this.#world.accessListsOf(tab.secret) ?? [];
     // The gate's writers have been compared with the model's.
     if (this.#access.get(tab)?.writers.has(written.author) === true) return;
     if (this.#counting.get(tab)?.has(id) === true) return;
@@ -174,7 +177,7 @@ export class AccessChecker implements SyncChecker<TabView> {
     const { gate } = tab.replica;
     if (gate === undefined || this.#access.get(tab) === gate.access || !this.#isJudged(tab)) return;
     const world = this.#world;
-    const under = world.secrets.get(tab.secret) ?? [];
+    const under = world.accessListsOf(tab.secret) ?? [];
     const writers = world.history.writers(under);
     for (const writer of gate.access.writers) {
       const isCheat = world.devices.some(one => one.part === 'cheat' && toHex(one.deviceKey) === writer);
@@ -210,13 +213,14 @@ export class AccessChecker implements SyncChecker<TabView> {
       const isSame = String(accessLists.toSorted()) === String(under.toSorted());
       const describe = () =>
         `node ${String(node.index)} follows ${short(under)}, and another followed ${short(accessLists)}`;
-      if (isSame) must(secret === next, rules.same, () => `${describe()} to another key`);
-      else must(secret !== next, rules.twoLocks, () => `${describe()} to the same key`);
+      const isSameKey = forReaders(secret) === forReaders(next);
+      if (isSame) must(isSameKey, rules.same, () => `${describe()} to another key`);
+      else must(!isSameKey, rules.twoLocks, () => `${describe()} to the same key`);
     }
     if (!node.device.isHonest) return;
     for (const id of under) this.#mustBeFounders(node, id);
     const previous = before?.key?.secret ?? '';
-    const left = world.secrets.get(previous) ?? [];
+    const left = world.accessListsOf(previous) ?? [];
     const followed = world.history.accessListsOf(under);
     const isByLink = before?.invited?.secret === next;
     if (isByLink) world.saw('movesByLink');
@@ -311,7 +315,7 @@ export class AccessChecker implements SyncChecker<TabView> {
       record.before.length === 0
     )
       world.saw('twoRoots');
-    const under = world.secrets.get(tab.secret);
+    const under = world.accessListsOf(tab.secret);
     if (under === undefined) return;
     const writers = history.writers(under);
     for (const { deviceKey } of record.devices)

@@ -4,7 +4,8 @@
  */
 import { assertNever } from '../../base/assert.ts';
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
-import { encodeLinkFragment } from '../../base/space-keys.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
+import { encodeLinkFragment, readingSecretOf } from '../../base/space-keys.ts';
 import { feedBatches } from '../../space/backup/ingest-backup.ts';
 import { deviceOf } from '../../space/access/access-state.ts';
 import { openPack } from '../../storage/pack-records.ts';
@@ -278,7 +279,7 @@ export class Deeds {
     if (to.state !== 'member') return true;
     const isAlone = tab.line[0]?.signer === tab.device;
     if (!isAlone && !this.#rotateKey(tab, false, false)) return false;
-    const secret = bytesIn(tab.secret);
+    const secret = readingSecretOf(nobleCrypto, bytesIn(tab.secret));
     if (!isAlone) secret.set(world.chance(16));
     world.saw('lures');
     this.#openLink(

@@ -182,7 +182,7 @@ function isLetIn(world: AccessWorld, device: AccessDevice, last: readonly BatchI
   // one.
   const hasKey =
     isListed(accessList, key) ||
-    String(world.secrets.get(credentials.keyring?.key?.secret ?? '')) === String(last);
+    String(world.accessListsOf(credentials.keyring?.key?.secret ?? '')) === String(last);
   return String(invitedTo) === String(last) || (hasKey && world.history.writers(last).has(key));
 }
 

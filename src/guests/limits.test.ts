@@ -405,7 +405,7 @@ const limits: Record<string, () => Promise<unknown>> = {
     const room = { mailboxBytesMax: Infinity, address: Infinity, host: Infinity };
     expect(admit(parts, put, 'last', room)).toEqual({ ok: true, drops: [] });
     parts.push({ ...parts[0]!, id: 'last' });
-    const refused = { ok: false, reason: 'mailbox-full' };
+    const refused: unknown = expect.objectContaining({ ok: false, reason: 'mailbox-full' });
     expect(admit(parts, put, 'more', room)).toEqual(refused);
     const noBytes = { ...room, mailboxBytesMax: 0 };
     expect(admit(parts.slice(1), put, 'more', noBytes)).toEqual(refused);

@@ -115,7 +115,7 @@ test(
 );
 
 test(
-  'what anybody with a link of that time can read: the parts of a device that has not come back',
+  '[MAIL30] a replaced mailbox loses the parts of a device that has not come back, and the new one has its changes',
   { tags: 'rest', timeout: 120_000 },
   async () => {
     const ana = await visit('ana');
@@ -123,9 +123,11 @@ test(
     await ana.mailbox.sync();
     append(await visit('away', link), 'left behind');
     const founder = await visit('ana', link);
-    await founder.locks.lock({ stay: [], name: 'Ana' });
-    await visit('ana', link);
     expect((await contentsOf(link)).text).toContain('left behind');
+    await founder.locks.lock({ stay: [], name: 'Ana' });
+    const { link: next } = await visit('ana', link);
+    expect((await contentsOf(link)).text).not.toContain('left behind');
+    expect((await contentsOf(next)).text).toContain('left behind');
   },
 );
 
@@ -252,8 +254,10 @@ test(
     expect(rae.page.toString()).toBe('for readers');
     rae.mailbox.setOn(false);
     await rae.close();
-    const { keys, client, parts } = await contentsOf(reading);
+    const { keys, client, parts: all } = await contentsOf(reading);
+    const parts = all.filter(({ size }) => size > 0);
     expect(new Set(parts.map(({ owner }) => owner)).size).toBe(1);
+    expect(await client.put(new Uint8Array(), { replaces: parts.map(({ id }) => id) })).toBe('not-owner');
 
     // Copies of Ana's parts, properly vouched for by a device that may not write.
     const voucher = concatBytes(

@@ -47,6 +47,7 @@ test(
           signaling: 'connected',
           mustReopen: false,
           mustUpdate: false,
+          accessUnchecked: false,
           outdated: [],
           removed: false,
           synced: true,

@@ -6,6 +6,7 @@ import { Metrics } from '../../../signaling-server/limits/metrics.ts';
 import { defaultLimits } from '../../../signaling-server/limits/limits.mjs';
 import { mailboxKeptDays } from '../../base/limits.ts';
 import type { Clock } from '../../base/ports.ts';
+import { isBinding } from '../../services/mailbox/admission.ts';
 import {
   decodeAnswer,
   encodeAnswer,
@@ -55,8 +56,11 @@ export class VirtualHost {
     this.mailboxes = new Mailboxes(new MemoryStore(this, clock), parts, () => clock.wallMs(), isSignedBy);
   }
 
+  /** Without the one that binds the mailbox to its keeper. */
   partsOf(name: string): StoredPart[] {
-    return [...(this.folder.get(name)?.parts.values() ?? [])].map(({ part }) => part);
+    return [...(this.folder.get(name)?.parts.values() ?? [])].flatMap(({ part }) =>
+      isBinding(part) ? [] : part,
+    );
   }
 
   async request(request: Request, address: string): Promise<Reply> {

@@ -103,6 +103,7 @@ export class KeyHandover {
    */
   async #secure(keys: MailboxKeys, isAtOnce: boolean): Promise<readonly string[] | undefined> {
     const { jobs, replica, runtime } = this.#context;
+    if (this.#isUnaccepted) return [];
     const ended =
       this.#emptied.get(keys.name) ?? this.#endedExchange(keys, await this.#ports.notes.readIn(keys.name));
     this.#emptied.set(keys.name, ended);
@@ -116,6 +117,16 @@ export class KeyHandover {
       () => replica.status().whole,
     );
     return isStored ? ended.storedParts : undefined;
+  }
+
+  /** The access list is an offer that nobody has accepted, so the other members may go on in the earlier mailbox. */
+  get #isUnaccepted(): boolean {
+    const { replica, runtime } = this.#context;
+    const { lock } = runtime.locks.state;
+    if (lock?.offeredMs === undefined) return false;
+    const others = lock.devices.filter(({ deviceId }) => deviceId !== replica.deviceId);
+    const hasLost = runtime.locks.loaded?.terms.inForce.some(terms => (terms?.lost.length ?? 0) > 0) === true;
+    return others.length === 0 ? !hasLost : !others.some(({ hasLock }) => hasLock);
   }
 
   /** `pointers`: those that were in the log before the upload. */

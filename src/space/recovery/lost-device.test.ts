@@ -349,7 +349,10 @@ test(
 /** The host refuses the puts that `isRefused` picks. */
 function refuse({ host }: VirtualWorld, isRefused: (put: Put) => boolean): void {
   host.intercept = async (request, _, serve) =>
-    request.type === 'put' && isRefused(request) ? { type: 'refused', reason: 'address-full' } : serve();
+    // A put that only deletes needs no room.
+    request.type === 'put' && request.bytes.length > 0 && isRefused(request)
+      ? { type: 'refused', reason: 'address-full' }
+      : serve();
 }
 const hasChanges = ({ host }: VirtualWorld, name: string): boolean =>
   host.partsOf(name).some(({ isLock, owner }) => !isLock && host.uploaders.get(owner) === 'Ana');

@@ -40,7 +40,7 @@ test(
       ana.mailbox.setOn(false);
       await world.sleep(5000);
       await keepOnly(world, ana, bo);
-      expect(ana.mailbox.status).toMatchObject({ isLockPending: false, hasLeftovers: true });
+      expect(ana.mailbox.status).toMatchObject({ isLockPending: false, hasLeftovers: false });
       await ana.runtime.close();
       await visit(world, guest);
       expect(guest.page.text()).toBe('');

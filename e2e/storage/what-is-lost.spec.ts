@@ -4,6 +4,7 @@
  */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import { allowPageError } from '../support/page-errors.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
@@ -65,6 +66,8 @@ test('a browser that has lost all databases of the site still knows the space: i
   await bo.whole();
   const { page } = ana;
   await page.goto(`${server.url}/icon.svg`);
+  // Clearing aborts the transactions that are under way, and `idb` awaits none of those that only read.
+  allowPageError(/^AbortError/);
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Storage.clearDataForOrigin', { origin: server.url, storageTypes: 'indexeddb' });
   await page.goto(server.url);
@@ -74,6 +77,41 @@ test('a browser that has lost all databases of the site still knows the space: i
   await expect.poll(() => ana.text()).toBe('Kept by two.');
   await page.locator('ws-arrears').getByRole('button', { name: 'Close' }).click();
   await expect(lost).toBeHidden();
+});
+
+test('[DISK20] tabs whose storage is cleared say so, store the space again, and offer a file @rest', async ({
+  browser,
+  server,
+}) => {
+  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+  const { page } = ana;
+  await ana.type('The only copy.');
+  const second = await Writer.open(page.context(), server.url);
+  await second.shows('The only copy.');
+  await Promise.all([ana.loaded(), second.loaded()]);
+  const identity = () =>
+    page.evaluate(() => {
+      const session = globalThis.peerloom?.session;
+      const view = session?.group.view();
+      return [session?.deviceId, session?.profile().name, session?.shareLink(), view?.decides, view?.epoch];
+    });
+  await expect.poll(async () => (await identity())[3]).toBe(true);
+  const before = await identity();
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Storage.clearDataForOrigin', { origin: server.url, storageTypes: 'all' });
+  for (const tab of [ana, second])
+    await expect(tab.page.getByText('This tab has stored it again.')).toBeVisible();
+  await second.page.close();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Save a file' }).click(),
+  ]);
+  expect(await readFile(await download.path(), 'utf8')).toContain('The only copy.');
+  await ana.append(' And more.');
+  await ana.kept();
+  await page.reload();
+  await ana.shows('The only copy. And more.');
+  await expect.poll(identity).toEqual(before);
 });
 
 /** Flips a bit of the record of one batch of that log, behind the page's back. */

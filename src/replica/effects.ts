@@ -62,6 +62,8 @@ export type Input =
   | { readonly type: 'signaling'; readonly state: SignalingState }
   /** As `TransportEvent` has it. */
   | { readonly type: 'met'; readonly session: LinkId; readonly isMet: boolean }
+  /** The disk has lost everything, or has been given the space again (DISK20). */
+  | { readonly type: 'disk-cleared'; readonly isCleared: boolean }
   /** As `TransportEvent` has it. */
   | { readonly type: 'copy'; readonly session: LinkId; readonly isThere: boolean }
   /** As `TransportEvent` has it. */

@@ -55,6 +55,10 @@ export function handleInput(wiring: Wiring, view: ReplicaView, input: Input): vo
       else connection.otherVersions.set(input.session, input.peer);
       output.emit({ type: 'status-changed' });
       break;
+    case 'disk-cleared':
+      wiring.isDiskCleared = input.isCleared;
+      output.emit({ type: 'status-changed' });
+      break;
     case 'committed':
       wiring.committed(input);
       break;

@@ -10,19 +10,20 @@ export function statusFactsOf(
 ): StatusFacts {
   const { config, commits, devices, freshBatches, loader, peerNetwork, writeQueue } = wiring;
   const { isBatching, ...facts } = own;
+  const refusal = wiring.ownLog.isShutOut && isBatching ? 'crowded' : writeQueue.failure;
   return {
     ...facts,
     isLocalOnly: wiring.connection.isLocalOnly,
     replicaId: config.replicaId,
     deviceId: devices.ownId,
     nowMs: config.clock.monotonicMs(),
-    failure: wiring.ownLog.isShutOut && isBatching ? 'crowded' : writeQueue.failure,
+    failure: wiring.isDiskCleared ? 'cleared' : refusal,
     unkept: writeQueue.ownUnstored + Number(isBatching),
     beyond: clock => loader.ends.countBeyond(clock),
     areFresh: (lacks, clock) => freshBatches.areAll(lacks, clock),
     ahead: clock => loader.ends.countLacked(clock),
     durable: writeQueue.durable,
-    isHeld: writeQueue.unstoredCount === 0,
+    isHeld: writeQueue.unstoredCount === 0 && !wiring.isDiskCleared,
     settled: devices.settled,
     lost: commits.scrubber.lost.length + (wiring.history?.lostCount ?? 0),
     takenBack: config.takenBack ?? 0,

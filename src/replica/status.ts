@@ -27,8 +27,9 @@ export type Keeping =
 
 /**
  * Why changes are not stored: the disk's failure, or that the space has more devices than may write in it.
+ * `cleared`: the disk has also lost what it had.
  */
-export type NotKept = StoreFailure | 'crowded';
+export type NotKept = StoreFailure | 'crowded' | 'cleared';
 
 /**
  * `connected`: we receive from it on its link. `silent`: nothing has arrived for longer than chance explains,
@@ -225,7 +226,8 @@ function devicesOf(
 }
 
 function keepingOf({ failure, unkept }: StatusFacts): Keeping {
-  if (failure !== undefined && unkept > 0) return { type: 'not-kept', reason: failure, changes: unkept };
+  if (failure === 'cleared' || (failure !== undefined && unkept > 0))
+    return { type: 'not-kept', reason: failure, changes: unkept };
   return unkept > 0 ? { type: 'keeping', changes: unkept } : { type: 'kept' };
 }
 

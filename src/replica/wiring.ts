@@ -74,6 +74,8 @@ export class Wiring {
     copies: new Set(),
     otherVersions: new Map(),
   };
+  /** The disk lacks what it has confirmed, until that is stored again. */
+  isDiskCleared = false;
   /** Once the log is long. It replaces the scrub and the Merkle tree of the write queue. */
   history: History | undefined;
   /** Attached before the first link, or never. */

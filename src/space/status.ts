@@ -82,7 +82,7 @@ export function spaceStatusOf(
     alone: here === 0 && !isLooking && status.verification.type !== 'reading',
     peers: here,
     kept: keeping.type === 'kept',
-    refused: refused === 'disconnected' ? 'closed' : refused,
+    refused: refused === 'disconnected' || refused === 'cleared' ? 'closed' : refused,
     copies: Object.freeze({ holding: copies.holding, known: copies.known }),
     signaling: hasServers ? signaling : 'off',
     mustReopen,

@@ -189,6 +189,8 @@ function notSaved(reason: NotKeptReason): string {
       return t('pill.notSaved.full', 'Not saved: this disk is full');
     case 'outdated':
       return t('pill.notSaved.outdated', 'Not saved: a newer version is open in another tab');
+    case 'cleared':
+      return t('pill.notSaved.cleared', 'Not saved: the browser cleared the storage');
     case 'closed':
       return t('pill.notSaved.closed', 'Not saved: the browser closed the storage');
     case 'disconnected':

@@ -5,6 +5,9 @@
 import { zipSync, type Zippable } from 'fflate';
 import type { DocumentId } from '../../base/ids.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
+import { readCatalogue } from '../../workspace/model/catalogue.ts';
+import { spaceNameOf } from '../settings/space-name.ts';
+import { shownTitleOf } from '../documents/deleted-documents.ts';
 import { contentOf, storedTitleOf } from '../documents/by-kind.ts';
 import type { Content } from '../documents/kind.ts';
 import type { Table } from '../../workspace/export/tables.ts';
@@ -232,4 +235,11 @@ export async function exportSpace(
   if (format === 'markdown') addPictures(files, pictures);
   addManifest(files, paths);
   return { name: fileNameOf(name, 'zip'), blob: zipped(files) };
+}
+
+/** The whole space as JSON, made from memory alone. */
+export function exportRescue(session: SpaceSession): Promise<ExportedFile> {
+  const { documents } = readCatalogue(session.catalogue.document, session.firstPage);
+  const listed = documents.map(entry => ({ ...entry, shown: shownTitleOf(session, entry), href: '' }));
+  return exportSpace(session, spaceNameOf(session), listed, 'json');
 }

@@ -1,3 +1,3 @@
 /** Turns documents into files. */
-export { exportDocument, exportSpace } from './exports.ts';
+export { exportDocument, exportRescue, exportSpace } from './exports.ts';
 export { attachedTo, withAttachments } from './with-attachments.ts';

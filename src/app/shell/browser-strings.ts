@@ -62,3 +62,26 @@ export const strings = {
     yes: t('browser.safari.yes', 'Open Settings'),
   },
 };
+
+export const clearedStrings = {
+  title: t('browser.cleared.title', 'The browser cleared its copy of this space.'),
+  storing: t(
+    'browser.cleared.storing',
+    'Keep this tab open while it stores the space again, and save a file before you reload.',
+  ),
+  stored: t('browser.cleared.stored', 'This tab has stored it again.'),
+  storedPartly: t(
+    'browser.cleared.storedPartly',
+    'This tab has stored the documents again, but not their older history: save a file before you reload.',
+  ),
+  failed: t(
+    'browser.cleared.failed',
+    'The file couldn’t be made. Keep this tab open, go online and try again.',
+  ),
+  details: t(
+    'browser.cleared.details',
+    'Attached files and older history come back from other devices or the server’s copy, if they have them. The file has all documents, and can be imported into any space.',
+  ),
+  save: t('browser.cleared.save', 'Save a file'),
+  dismiss: t('browser.olderVersion.yes', 'Dismiss'),
+};

@@ -8,12 +8,14 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { takenSentence } from '../settings/strings.ts';
 import { watchVault } from '../vault/vault-watch.ts';
 import { watchBrowser } from './browser-notices.ts';
+import { watchClearing } from './cleared-notice.ts';
 
 /** `beside`: an element of the space's frame, in which notices and remarks appear. */
 export function startWatchers(session: SpaceSession, beside: HTMLElement): void {
   const { runtime, storage } = session;
   const remark = (message: string): void => tell(beside, 'remark-made', message);
   void session.loadMailbox();
+  watchClearing(session, runtime, beside);
   watchBrowser(session, runtime, beside);
   watchOwnCode(session, runtime, beside);
   watchCompaction(session, beside);

@@ -99,11 +99,17 @@ function diskEvidence({ calm: { keeping }, isProtected, devices }: Seen, isReade
       return {
         ...line,
         tone: 'broken',
-        sentence: t(
-          'evidence.notSaved',
-          '{reason, select, full {Not saved, because this disk is full.} outdated {Not saved, because a newer version is open in another tab.} closed {Not saved, because the browser closed the storage.} crowded {Not saved, because this space is full.} other {Not saved, because the disk doesn’t answer.}} {count, plural, one {{count} change} other {{count} changes}} exist in this tab only, and nobody else gets them.',
-          { reason: keeping.reason, count: keeping.changes },
-        ),
+        sentence:
+          keeping.reason === 'cleared'
+            ? t(
+                'evidence.cleared',
+                'The browser cleared its copy. Keep this tab open while it stores the space again.',
+              )
+            : t(
+                'evidence.notSaved',
+                '{reason, select, full {Not saved, because this disk is full.} outdated {Not saved, because a newer version is open in another tab.} closed {Not saved, because the browser closed the storage.} crowded {Not saved, because this space is full.} other {Not saved, because the disk doesn’t answer.}} {count, plural, one {{count} change} other {{count} changes}} exist in this tab only, and nobody else gets them.',
+                { reason: keeping.reason, count: keeping.changes },
+              ),
       };
     default:
       return assertNever(keeping);

@@ -45,7 +45,7 @@ export function takenBackSentence(takenBack: number): { readonly title: string; 
 }
 
 /** What happened, and what to do. `since`: a time of day. */
-export function notKeptSentences(reason: NotKeptReason, since: string): NoticeText {
+export function notKeptSentences(reason: Exclude<NotKeptReason, 'cleared'>, since: string): NoticeText {
   const title = t('status.notKept.title', 'Not saved: what you typed since {since} is in this tab only.', {
     since,
   });

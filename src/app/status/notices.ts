@@ -8,6 +8,8 @@ export function notices(
   text: () => string,
 ): TemplateResult | typeof nothing {
   const { keeping, takenBack, pill } = status;
+  // That has a notice of its own, with a file (shell/cleared-notice.ts).
+  if (keeping.type === 'not-kept' && keeping.reason === 'cleared') return nothing;
   if (keeping.type === 'not-kept' && notKeptSince !== undefined)
     return html`<ws-not-kept
       urgency="urgent"

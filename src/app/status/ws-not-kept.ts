@@ -15,7 +15,7 @@ const copiedMs = 2500;
 export class WsNotKept extends LitElement {
   static override styles = [base, detailsStyles, styles];
 
-  @property() reason: NotKeptReason = 'full';
+  @property() reason: Exclude<NotKeptReason, 'cleared'> = 'full';
   /** In milliseconds since 1970. */
   @property({ type: Number }) since = 0;
   /** Returns the page's whole text. */

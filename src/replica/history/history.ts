@@ -84,6 +84,8 @@ export interface History {
   hasLost(from: number, to: number): boolean;
   /** The disk has it: as the next in the order of delivery, or again after a loss. */
   stored(batch: Batch, isRepair?: boolean): void;
+  /** The disk was cleared, and has been given what memory has. The rest is lost, and a checkpoint is due. */
+  refill(): Promise<void>;
   /** As `Replica.readFurther`. */
   readFurther(): boolean;
   /**

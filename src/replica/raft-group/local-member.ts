@@ -12,6 +12,7 @@ import type { StoredLog } from '../../consensus/raft/log-storage.ts';
 import { sealKey, type Machine } from '../../consensus/machine/machine.ts';
 import type { MemberId } from '../../consensus/member.ts';
 import { replay } from '../../consensus/voters/epoch.ts';
+import type { AgreementRow } from '../../storage/store.ts';
 import { epochIdOf, memberIdOf, nonceBytes, type SignedEpochRecord } from './epoch-record.ts';
 import type { RaftGroupHost, RaftGroupEvent } from './config.ts';
 import { writtenDeviceOf } from './leadership.ts';
@@ -111,6 +112,17 @@ export class LocalMember {
     const upTo = Math.min(lastIndex, Math.max(index, log.hardState.commitIndex));
     const applied = this.#driver?.machine;
     return applied !== undefined && applied.index >= upTo ? applied : replay(log, upTo);
+  }
+  /** All that it has stored. A write that is under way goes on top of them. */
+  rows(): readonly AgreementRow[] {
+    const memberState = this.#memberState;
+    if (memberState === undefined) return [];
+    const writer = new MemberStateWriter(
+      this.#context.config.tabIndex,
+      { agreement: [], damaged: [] },
+      undefined,
+    );
+    return writer.begin({ ...memberState, log: this.#driver?.stored() ?? memberState.log }).agreement ?? [];
   }
   forget(store: FormerStore): void {
     if (this.#memberState === undefined) return;

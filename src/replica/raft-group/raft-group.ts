@@ -89,6 +89,10 @@ export class RaftGroup {
   get member(): Pick<Driver, 'status' | 'logEntries'> | undefined {
     return this.#local.driver;
   }
+  /** The member's rows, for a disk that has lost them. */
+  rows(): { readonly tabIndex: number; readonly agreement: ReturnType<LocalMember['rows']> } {
+    return { tabIndex: this.#context.config.tabIndex, agreement: this.#local.rows() };
+  }
   hasStored(index: number): boolean {
     return this.#local.hasStored(index);
   }

@@ -29,6 +29,7 @@ import type { Booked } from '../../consensus/machine/bookings.ts';
 import { Machine } from '../../consensus/machine/machine.ts';
 import type { AgreementRow, StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import { nonceBytes, readEpochRecord, writeEpochRecord, type SignedEpochRecord } from './epoch-record.ts';
+import { restrictedBit, tabIndexOf } from './tab-rows.ts';
 
 const version = 1;
 const kinds = { member: 0, snapshot: 1, entry: 2, before: 3, attendance: 4, inHand: 5, former: 6 } as const;
@@ -68,7 +69,6 @@ function keyOf(tabIndex: number, kind: number, index?: number): Uint8Array {
   }
   return key;
 }
-const tabIndexOf = (key: Uint8Array): number => ((key[0] ?? 0) << 8) | (key[1] ?? 0);
 /**
  * Rows of the device (primary-tab.ts). They belong to no member, so they outlive members, and losing one
  * loses no member.
@@ -77,11 +77,8 @@ export const attendanceKeyOf = (tabIndex: number): Uint8Array => keyOf(tabIndex,
 export const inHandKeyOf = (tabIndex: number): Uint8Array => keyOf(tabIndex, kinds.inHand);
 const isMembers = (key: Uint8Array, tabIndex: number): boolean =>
   tabIndexOf(key) === tabIndex && key[2] !== kinds.attendance && key[2] !== kinds.inHand;
-const restrictedBit = 0x8000;
 
 type Rows = Pick<StoredSpace, 'agreement' | 'damaged'>;
-export const rowsOfTab = ({ agreement }: Rows, tabIndex: number): AgreementRow[] =>
-  agreement.filter(({ key }) => (tabIndexOf(key) & ~restrictedBit) === tabIndex);
 /** The rows as a tab without an access list sees them. */
 export function withoutRestricted({ agreement, damaged }: Rows): Rows {
   return {

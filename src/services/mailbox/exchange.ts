@@ -23,7 +23,16 @@ import { Inventory, type Unsettled, claimsOf } from './inventory.ts';
 import type { MailboxKeys } from './keys.ts';
 import { type PartKind, type Summary, decodeListing, mayBeListing } from './listing.ts';
 import { partIdOf, type Part } from './messages.ts';
-import { failureOf, isFull, openPart, putPart, type Content, contentOf, runsOfAll } from './parts.ts';
+import {
+  failureOf,
+  fetchParts,
+  isFull,
+  openPart,
+  putPart,
+  type Content,
+  contentOf,
+  runsOfAll,
+} from './parts.ts';
 import { wait, type Log, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
 import { Uploader, partBytesTarget } from './uploader.ts';
 import { openLabel } from './label.ts';
@@ -59,6 +68,8 @@ export class Exchange {
   readonly #offNotices = new Map<string, { readonly device: string; readonly clock: ReadonlyVectorClock }>();
   /** After a failure the next upload is as small as it can be: the connection may interrupt large ones. */
   #hasUploadFailed = false;
+  /** How many batches the disk had lost after the last attempt to get them from here. */
+  #lostCount = 0;
 
   /** `noted`: the `summaries` of an earlier exchange. The log must have been read from its disk. */
   constructor(
@@ -129,10 +140,26 @@ export class Exchange {
 
   *fetch(isVisit: boolean): Steps<MailboxFailure | undefined> {
     const failure = yield* this.#fetchPages(isVisit);
+    if (failure === undefined) yield* this.#fetchLost();
     if (this.#accessRecords.length === 0) return failure;
     // Some access parts did not arrive. Those that did still count.
     yield* this.#receiveAccessRecords();
     return (yield* wait(this.#ports.isKeyCurrent())) ? failure : 'locked';
+  }
+
+  /** Reads parts again whose batches the disk has lost since (PACK7). */
+  *#fetchLost(): Steps<void> {
+    const history = this.#ports.history?.();
+    if (history === undefined) return;
+    for (const part of history.lostCount > this.#lostCount ? this.parts : []) {
+      const logIndexes = this.#inventory.coverage([part]).logIndexes();
+      if (!history.hasLost(logIndexes[0] ?? 0, (logIndexes.at(-1) ?? -1) + 1)) continue;
+      const items = (yield* fetchParts(this.#ports, this.#keys, this.parts, [part])).get(part.id);
+      if (items === undefined) return;
+      for (const pack of items.filter(isPack)) yield* wait(this.#ports.ingestPack?.(pack));
+      yield* wait(this.#ports.ingest(items.filter(item => !isPack(item))));
+    }
+    this.#lostCount = history.lostCount;
   }
 
   /**

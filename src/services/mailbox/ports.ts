@@ -67,6 +67,9 @@ export interface Log {
 
 /** What it reads of the replica's `History`. */
 interface LongLog {
+  /** Batches that the disk has lost. */
+  readonly lostCount: number;
+  hasLost(from: number, to: number): boolean;
   readonly unit: number;
   readonly unverified: object | undefined;
   share(accepts: (clock: ReadonlyVectorClock) => boolean): Later<Uint8Array[]>;

@@ -86,6 +86,12 @@ export class IndexBlocks {
     return false;
   }
 
+  /** For a disk that was cleared. */
+  storeAgain(): Promise<void> {
+    const loaded = this.#index.blocks.filter(({ from }) => from >= this.#index.loadedFrom);
+    return this.#context.commit({ packs: loaded.map(({ from, to }) => this.#record(from, to)) });
+  }
+
   #record(from: number, to: number) {
     const bytes = this.#index.fingerprints(from, to);
     return { key: blockKeyOf(this.#context.state.port.config.crypto.sha256(bytes)), bytes };

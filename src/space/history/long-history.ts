@@ -247,6 +247,17 @@ export class LongHistory implements History {
     return this.index.loadedFrom > 0 ? this.#jobs?.blocks.load() : undefined;
   }
 
+  async refill(): Promise<void> {
+    const { log, port, summary } = this;
+    const stored = new Set(await log.disk.packKeys());
+    for (const key of [...log.directory.packs.keys()]) if (!stored.has(key)) log.directory.setDamaged(key);
+    log.dropCache();
+    for (let logIndex = 0; logIndex < summary.count; logIndex++)
+      if (port.log.delivered.at(logIndex) === undefined) log.lost.add(logIndex);
+    await this.#jobs?.blocks.storeAgain();
+    port.renewCheckpoint();
+  }
+
   get lostCount(): number {
     return [...this.log.directory.damaged].reduce(
       (sum, key) => sum + countLacked(this, key),

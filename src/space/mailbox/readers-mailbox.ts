@@ -20,6 +20,8 @@ export class ReadersMailbox {
       const long = replica.history;
       return (
         long && {
+          lostCount: long.lostCount,
+          hasLost: (from, to) => long.hasLost(from, to),
           unit: long.unit,
           unverified: long.unverified,
           isCompacted: long.isCompacted,

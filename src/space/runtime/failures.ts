@@ -7,6 +7,7 @@ const causes: Readonly<Record<NotKept, string>> = {
   outdated: 'a newer version has upgraded the database',
   closed: 'the database was closed',
   disconnected: 'the browser has disconnected the database',
+  cleared: 'the browser has cleared its storage',
   failed: 'the disk refuses',
   crowded: 'the space has reached its limit of devices',
 };

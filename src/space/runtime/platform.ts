@@ -11,9 +11,10 @@ import type { Servers } from '../../net/webrtc/old-room.ts';
 import type { LinkIdentity } from '../../net/webrtc/proven-link.ts';
 import type { RaftGroupConfig } from '../../replica/raft-group/config.ts';
 import type { VerifierSetup } from '../../replica/history/verifier.ts';
+import type { Profile } from '../../replica/peers/profile.ts';
 import type { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import type { Committed, CommitRequest, ReplicaPorts } from '../../replica/replica-driver.ts';
-import type { Store, StoredSpace } from '../../storage/store.ts';
+import type { Store, StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import type { FileEngine } from '../files/file-driver.ts';
 import type { VerifierPort } from '../history/joiner/verifier-port.ts';
 import type { SpaceCredentials } from '../access/opening.ts';
@@ -62,13 +63,25 @@ export interface SharedDisk {
   raiseToken(): Promise<{ readonly token: number; readonly stored: MemberStorage['stored'] }>;
 }
 
-/** This device's copy of one space, claimed for one replica. */
+/** A disk that can be emptied while a replica runs on it, as by a browser's "Clear browsing data" (DISK20). */
+export interface ClearableDisk {
+  /** It refuses every commit until `refill` has succeeded. */
+  readonly isCleared: boolean;
+  /** Creates it again, with this device's keys and links. `member`: the rows of this tab's Raft member. */
+  refill(
+    profile: Profile,
+    log: StoreTransaction,
+    member: Pick<MemberStorage, 'tabIndex'> & Pick<StoredSpace, 'agreement'>,
+  ): Promise<void>;
+}
+
 /** Set while this device has the space from a backup (AGREE32). */
 export interface RestoreMark {
   readonly isSet: boolean;
   clear(): void;
 }
 
+/** This device's copy of one space, claimed for one replica. */
 export interface Disk extends Pick<Store, 'load' | 'resume' | 'scrub'> {
   /** No two open replicas of a device have the same one. */
   readonly tabIndex: number;
@@ -92,6 +105,7 @@ export interface Disk extends Pick<Store, 'load' | 'resume' | 'scrub'> {
   /** Calls `replaced` before a batch leaves, if another tab has stored a key other than `secret`. */
   guardKey?(secret: string | undefined, replaced: () => void): void;
   readonly shared?: SharedDisk;
+  readonly clearable?: ClearableDisk;
   /** For a page that may come back. `cleanEnd`: as for `close`. `isIdle`: other tabs may have its tab index. */
   suspend?(cleanEnd: BatchId | undefined, isIdle: boolean): void;
   /** Ends `suspend`. `tabIndex` may be another afterwards. */

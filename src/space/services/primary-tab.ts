@@ -5,7 +5,7 @@
  *     own member ──▶ index 0's lock, given or stolen ──▶ token raised ──▶ primary ──▶ lock or token lost ──▶ own member
  */
 import { equalBytes } from '../../base/bytes.ts';
-import { rowsOfTab } from '../../replica/raft-group/rows.ts';
+import { rowsOfTab } from '../../replica/raft-group/tab-rows.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 import { aborted, acquire, type Holder } from '../runtime/frozen-tabs.ts';
 import { Jobs } from '../runtime/jobs.ts';

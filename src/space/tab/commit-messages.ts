@@ -12,7 +12,7 @@ export interface Signed {
 }
 
 export type ToCommitWorker =
-  /** The first message, sent once. */
+  /** The first message. It is sent again once a database that was cleared is back. */
   | { readonly type: 'open'; readonly spaceId: SpaceId; readonly signingKey: CryptoKey }
   /** The key under which the tab works, as in `isReplaced`. */
   | { readonly type: 'key'; readonly secret: string | undefined }
@@ -42,6 +42,8 @@ export type FromCommitWorker =
   | { readonly type: 'tick' }
   /** Another tab has replaced that key. It comes before the answer to the commit that found out. */
   | { readonly type: 'key-replaced' }
+  /** The browser has deleted the database. Every commit fails until the next `open`. */
+  | { readonly type: 'cleared' }
   | { readonly type: 'scrubbed'; readonly number: number; readonly step: ScrubStep }
   /** For each one, whether its signature holds. */
   | { readonly type: 'verified'; readonly number: number; readonly holds: readonly boolean[] }

@@ -16,6 +16,8 @@ const restartAfterMs = 2000;
 type Setting = Extract<ToCommitWorker, { type: 'open' | 'key' | 'pace' }>;
 
 export class CommitWorkerClient implements OutboxCarrier {
+  /** The browser has deleted the database, and `open` has not been called since. */
+  isCleared = false;
   #tick: (() => void) | undefined;
   readonly #start: () => Worker;
   #worker: Worker | undefined;
@@ -54,6 +56,7 @@ export class CommitWorkerClient implements OutboxCarrier {
     this.#worker.onmessage = ({ data: message }: MessageEvent<FromCommitWorker>) => {
       if (message.type === 'tick') this.#tick?.();
       else if (message.type === 'key-replaced') this.#keyReplaced?.();
+      else if (message.type === 'cleared') this.isCleared = true;
       else if (message.type === 'scrubbed') this.#scrubbed(message.number, message.step);
       else if (message.type === 'verified') this.#verified(message.number, message.holds);
       else this.#answer(message.number, message.committed);
@@ -85,6 +88,7 @@ export class CommitWorkerClient implements OutboxCarrier {
 
   /** Call it before the first commit. `signingKey`: Ed25519, not extractable. */
   open(spaceId: SpaceId, signingKey: CryptoKey): void {
+    this.isCleared = false;
     this.#set({ type: 'open', spaceId, signingKey });
   }
 

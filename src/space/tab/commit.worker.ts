@@ -26,6 +26,7 @@ const verifier = new Ed25519Verifier();
 let opening: Promise<IndexedDbStore | undefined> = Promise.resolve(undefined);
 let signingKey: CryptoKey | undefined;
 let secret: string | undefined;
+let otherTabs: BroadcastChannel | undefined;
 let isKeyReplaced = (): Promise<boolean> => Promise.resolve(false);
 
 interface PendingCommit extends CommitRequest {
@@ -76,6 +77,23 @@ function answer(pending: PendingCommit, committed: Committed): void {
   post({ type: 'committed', number: pending.number, committed });
 }
 
+/**
+ * Returns what to call when the database is found gone. It tells the other tabs too: one that reconnects after
+ * this tab has created the database again would notice nothing.
+ */
+function listenForClearing(spaceId: string): () => void {
+  const cleared = (): void => {
+    void opening.then(store => store?.close());
+    post({ type: 'cleared' });
+  };
+  otherTabs ??= new BroadcastChannel(`peerloom-cleared-${spaceId}`);
+  otherTabs.onmessage = cleared;
+  return () => {
+    otherTabs?.postMessage(undefined);
+    cleared();
+  };
+}
+
 async function scrub({
   number,
   after,
@@ -124,10 +142,12 @@ self.onmessage = ({ data: message }: MessageEvent<ToCommitWorker>) => {
       const { spaceId } = message;
       signingKey = message.signingKey;
       // The page replaces a Worker that reports an error.
-      opening = IndexedDbStore.open(spaceId).catch((error: unknown) => {
-        reportError(error);
-        return undefined;
-      });
+      opening = IndexedDbStore.open(spaceId, { cleared: listenForClearing(spaceId) }).catch(
+        (error: unknown) => {
+          reportError(error);
+          return undefined;
+        },
+      );
       const readKeyring = keyringReader(spaceId);
       isKeyReplaced = async () => isReplaced(await readKeyring(), secret);
       break;

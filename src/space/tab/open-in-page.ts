@@ -12,6 +12,7 @@ import { newSecret } from '../new-secret.ts';
 import { OpenFailure } from '../open-failure.ts';
 import type { LazyAdapters } from '../runtime/platform.ts';
 import { SpaceRuntime, type RuntimeOptions } from '../runtime/space-runtime.ts';
+import { refillWhenCleared } from '../services/refill.ts';
 import { until } from '../until.ts';
 import { webNetwork } from '../web/network.ts';
 import { CommitWorkerClient } from './commit-worker-client.ts';
@@ -67,11 +68,15 @@ export async function openInPage(
   }
 }
 
-/** As the app does: asks for persistent storage, and asks before the page closes with edits that the disk refuses. */
+/**
+ * As the app does: asks for persistent storage, stores the space again if that is cleared, and asks before the
+ * page closes with edits that the disk refuses.
+ */
 function guardData(runtime: SpaceRuntime): Promise<void> {
   const guard = new EvictionGuard(() => runtime.driver.isClosed || runtime.setProtected(guard.isProtected));
   runtime.documents.subscribe((_, { local }) => local && guard.edited());
   runtime.use({ onEffect: ({ type }) => type === 'group' && guard.edited() });
+  refillWhenCleared(runtime);
   const ask = (event: Event): void => {
     if (runtime.replica.status().keeping.type === 'not-kept') event.preventDefault();
   };

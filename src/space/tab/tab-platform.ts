@@ -104,9 +104,10 @@ export async function readSpace(spaceId: SpaceId, how: 'load' | 'resume'): Promi
 }
 
 function diskOf(
-  { profiles, tabClaim: firstClaim, record: { spaceId } }: TabStorage,
+  { profiles, keys, tabClaim: firstClaim, record }: TabStorage,
   commitWorker: CommitWorkerClient,
 ): Disk {
+  const { spaceId } = record;
   const memberStates = new MemberStateStore(spaceId);
   let tabClaim = firstClaim;
   let claim: 'held' | 'released' | 'closed' = 'held';
@@ -137,6 +138,29 @@ function diskOf(
       readToken: () => memberStates.readToken(),
       readMemberStates: () => memberStates.readMemberStates(),
       raiseToken: () => memberStates.raiseToken(),
+    },
+    clearable: {
+      get isCleared() {
+        return commitWorker.isCleared;
+      },
+      refill: async (profile, log, { tabIndex, agreement }) => {
+        await profiles.refill(record, profile);
+        const store = await IndexedDbStore.open(spaceId);
+        try {
+          const token = await memberStates.restoreToken();
+          // Refused if another tab has the device's vote by now, and then its rows count.
+          await store.commit({
+            agreement,
+            fencingToken: tabIndex === 0 ? token : undefined,
+            durability: 'strict',
+          });
+          const result = await store.commit(log);
+          if (!result.ok) throw new TransientFailure(`the disk refuses: ${result.reason}`, result);
+        } finally {
+          store.close();
+        }
+        commitWorker.open(spaceId, keys.signing.privateKey);
+      },
     },
     suspend: (cleanEnd, isIdle) => {
       if (claim !== 'held') return;

@@ -2,12 +2,12 @@
  * A connection to a database that is reopened after the browser has closed it. WebKit closes every connection
  * when its network process ends, which iOS does to a tab in the background.
  *
- * A database is never created or upgraded on reopening. If it is gone, the site's data was cleared, and an
- * empty one would silently replace what the page has read.
+ * Reopening creates no database unless its owner allows that. If it is gone, the site's data was cleared, and
+ * an empty one would silently replace what the page has read.
  */
 import { openDB, type IDBPDatabase, type OpenDBCallbacks } from 'idb';
 
-/** `closed`: by its owner, or the database is gone. `outdated`: a newer version has taken it over. */
+/** `closed`: by its owner. `outdated`: a newer version has taken it over. */
 export type ConnectionEnd = 'closed' | 'outdated';
 
 export class Connection<Schema> {
@@ -15,9 +15,14 @@ export class Connection<Schema> {
   ended: ConnectionEnd | undefined;
   /** How often it has been opened. */
   generation = 0;
+  /** Called when the browser has closed it. The next use reconnects. */
+  onDropped: (() => void) | undefined;
+  /** Called when a use has found the database gone. That use rejects. */
+  onGone: (() => void) | undefined;
   readonly name: string;
   readonly #version: number | undefined;
   #database: IDBPDatabase<Schema> | undefined;
+  #upgrade: OpenDBCallbacks<Schema>['upgrade'];
   #opening: Promise<IDBPDatabase<Schema>> | undefined;
 
   /** Without `open`, the first use connects to the database if it exists. */
@@ -32,8 +37,13 @@ export class Connection<Schema> {
 
   /** Opens it for the first time, which may create or upgrade it. */
   async open(callbacks: Pick<OpenDBCallbacks<Schema>, 'upgrade' | 'blocked'>): Promise<this> {
+    this.#upgrade = callbacks.upgrade;
     await this.#connect(callbacks);
     return this;
+  }
+  /** Creates the database again, empty, if it is gone. */
+  async recreate(): Promise<void> {
+    if (this.#upgrade && !this.isConnected && !this.ended) await this.#connect({ upgrade: this.#upgrade });
   }
 
   /**
@@ -69,7 +79,7 @@ export class Connection<Schema> {
     if (this.ended) throw new DOMException(`${this.name} is closed`, 'InvalidStateError');
     return (this.#opening ??= this.#connect({
       upgrade: (_database, _from, _to, transaction) => {
-        this.close();
+        this.onGone?.();
         transaction.done.catch(() => undefined);
         transaction.abort();
       },
@@ -82,12 +92,18 @@ export class Connection<Schema> {
   }
 
   async #connect(callbacks: OpenDBCallbacks<Schema>): Promise<IDBPDatabase<Schema>> {
+    const dropped = (): void => {
+      this.#drop(database);
+      this.onDropped?.();
+    };
     const database = await openDB<Schema>(this.name, this.#version, {
       ...callbacks,
-      blocking: () => this.close('outdated'),
-      terminated: () => this.#drop(database),
+      // Without a version, somebody deletes it.
+      blocking: (_version, wanted) => (wanted === null ? dropped() : this.close('outdated')),
+      terminated: dropped,
     });
     this.generation++;
+    this.#drop(this.#database);
     this.#database = database;
     if (this.ended) this.#drop(database);
     return database;

@@ -16,6 +16,7 @@ interface Schema extends DBSchema {
 
 /** The quota is shared with the log: a film must leave room for a keystroke. */
 const reserveBytes = 200 * 1024 * 1024;
+const rereadEveryMs = 1000;
 
 /** Notifies this tab whenever it gains or loses the lock of this name, until `signal` aborts. */
 export type Election = (name: string, elected: (isElected: boolean) => void, signal: AbortSignal) => void;
@@ -24,6 +25,8 @@ export class IndexedDbFileStore implements FileStore<Blob> {
   readonly #connection: Connection<Schema>;
   readonly #tabs: BroadcastChannel;
   readonly #closed = new AbortController();
+  /** The files whose records this tab has read or written. */
+  readonly #known = new Set<FileId>();
 
   readonly #takesBlobs: boolean;
   readonly #election: Election | undefined;
@@ -45,12 +48,15 @@ export class IndexedDbFileStore implements FileStore<Blob> {
     return new IndexedDbFileStore(connection, await canStoreBlobs(connection), election);
   }
 
-  load(): Promise<CopyRecord[]> {
-    return this.#connection.use(database => database.getAll('records'));
+  async load(): Promise<CopyRecord[]> {
+    const records = await this.#connection.use(database => database.getAll('records'));
+    for (const { id } of records) this.#known.add(id);
+    return records;
   }
 
   async update(id: FileId, change: CopyChange): Promise<UpdateResult> {
     let begun: { readonly error: DOMException | null } | undefined;
+    this.#known.add(id);
     try {
       return await this.#connection.use<UpdateResult>(async database => {
         // Even a read is `readwrite`, so that all answers come in the order of the transactions.
@@ -109,6 +115,13 @@ export class IndexedDbFileStore implements FileStore<Blob> {
   watch(events: Parameters<FileStore['watch']>[0]): void {
     const { signal } = this.#closed;
     this.#tabs.addEventListener('message', ({ data }: MessageEvent<FileId>) => events.changed(data));
+    // The browser may have cleared the database. Its copies are then fetched again, like any that are missing.
+    const reread = (): void =>
+      void this.#connection.recreate().then(
+        () => signal.aborted || this.#known.forEach(id => events.changed(id)),
+        () => setTimeout(reread, rereadEveryMs),
+      );
+    this.#connection.onDropped = reread;
     this.#election?.(this.#connection.name, isElected => events.elected(isElected), signal);
   }
 

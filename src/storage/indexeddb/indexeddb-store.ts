@@ -64,7 +64,11 @@ export interface OpenOptions {
    * for that.
    */
   readonly blocked?: () => void;
+  /** The browser has deleted the database. This store is closed then, and a new one may take its place (DISK20). */
+  readonly cleared?: () => void;
 }
+
+const reconnectEveryMs = 1000;
 
 export class IndexedDbStore implements Store {
   readonly #connection: Connection<SpaceSchema>;
@@ -73,8 +77,18 @@ export class IndexedDbStore implements Store {
   /** The heads of commits that failed since the last good one. Only their answers may have been lost. */
   readonly #doubtful = new Set<BatchId>();
 
-  private constructor(connection: Connection<SpaceSchema>) {
+  private constructor(connection: Connection<SpaceSchema>, cleared: OpenOptions['cleared']) {
     this.#connection = connection;
+    connection.onGone = () => {
+      if (!connection.ended) cleared?.();
+      connection.close();
+    };
+    // Nobody may be typing, so only reconnecting finds out whether the database is still there.
+    const reconnect = (): void =>
+      void this.#read(({ done }) => done).catch(
+        () => connection.ended ?? setTimeout(reconnect, reconnectEveryMs),
+      );
+    if (cleared) connection.onDropped = reconnect;
   }
 
   /**
@@ -83,7 +97,10 @@ export class IndexedDbStore implements Store {
   static open(spaceId: SpaceId, options?: OpenOptions): Promise<IndexedDbStore> {
     return IndexedDbStore.openNamed(databaseNameOf(spaceId), options);
   }
-  static async openNamed(databaseName: string, { blocked }: OpenOptions = {}): Promise<IndexedDbStore> {
+  static async openNamed(
+    databaseName: string,
+    { blocked, cleared }: OpenOptions = {},
+  ): Promise<IndexedDbStore> {
     const connection = await new Connection<SpaceSchema>(databaseName, schemaVersion).open({
       upgrade: (db, oldVersion, _, transaction) => {
         // Version 1 of a cluster member's database has no batches.
@@ -96,7 +113,7 @@ export class IndexedDbStore implements Store {
       },
       blocked: () => blocked?.(),
     });
-    return new IndexedDbStore(connection);
+    return new IndexedDbStore(connection, cleared);
   }
 
   #read<T>(read: (transaction: Reading) => Promise<T>): Promise<T> {
@@ -150,6 +167,8 @@ export class IndexedDbStore implements Store {
           transaction.done.catch(() => undefined);
           const stored = await transaction.objectStore('heads').get(head.replicaId);
           if (!continuesLog(head, stored, this.#doubtful)) {
+            // Another tab has created the database again.
+            if (stored === undefined) connection.onGone?.();
             connection.close();
             throw new Error('the stored log no longer ends where this tab left it');
           }

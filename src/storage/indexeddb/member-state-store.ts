@@ -15,6 +15,8 @@ type Transaction<Mode extends IDBTransactionMode> = IDBPTransaction<unknown, str
 
 export class MemberStateStore {
   readonly #connection: Connection<unknown>;
+  /** The last token that this tab has raised. */
+  #raised = 0;
 
   constructor(spaceId: SpaceId) {
     this.#connection = new Connection(databaseNameOf(spaceId));
@@ -32,7 +34,16 @@ export class MemberStateStore {
     return this.#in('readwrite', async transaction => {
       const [before, stored] = await Promise.all([tokenIn(transaction), memberStatesIn(transaction)]);
       await transaction.objectStore('snapshots').put(before + 1, fencingTokenKey);
+      this.#raised = before + 1;
       return { token: before + 1, stored };
+    });
+  }
+  /** For a database that was cleared. Resolves with this tab's token, which a higher one of another tab outranks. */
+  restoreToken(): Promise<number> {
+    return this.#in('readwrite', async transaction => {
+      const token = Math.max(this.#raised, await tokenIn(transaction));
+      await transaction.objectStore('snapshots').put(token, fencingTokenKey);
+      return this.#raised;
     });
   }
 

@@ -82,6 +82,9 @@ export class ProfileStore {
   readonly #connection: Connection<ProfileSchema>;
   /** At most one for each space: a newer position cancels the write of an older one. */
   readonly #positionWrites = new Map<SpaceId, AbortController>();
+  /** As this page last read or wrote them, for `refill`. */
+  readonly #records = new Map<SpaceId, SpaceRecord>();
+  #keys: StoredKeys | undefined;
 
   private constructor(connection: Connection<ProfileSchema>) {
     this.#connection = connection;
@@ -106,7 +109,7 @@ export class ProfileStore {
    */
   async deviceKeys(made?: Promise<StoredKeys>): Promise<DeviceKeys> {
     const stored = await this.#connection.use(database => database.get('device', 'keys'));
-    if (stored) return readDeviceKeys(stored);
+    if (stored) return readDeviceKeys((this.#keys = stored));
     const fresh = await (made ?? makeDeviceKeys());
     return this.#connection.use(async database => {
       const transaction = database.transaction('device', 'readwrite', { durability: 'strict' });
@@ -120,8 +123,21 @@ export class ProfileStore {
         throw isRefused ? new MissingInBrowser(storageForKeys, cause) : cause;
       }
       await transaction.done;
-      return readDeviceKeys(first ?? fresh);
+      return readDeviceKeys((this.#keys = first ?? fresh));
     });
+  }
+
+  /** After the browser has cleared the database: stores the keys, the profile and a space's record, where it lacks them. */
+  async refill(opened: SpaceRecord, profile: StoredProfile): Promise<void> {
+    await this.#connection.recreate();
+    await this.deviceKeys(this.#keys && Promise.resolve(this.#keys));
+    if (profile.name !== '' && (await this.profile()) === undefined) await this.setProfile(profile);
+    const { spaceId, founds: _, ...rest } = opened;
+    await this.#change(
+      spaceId,
+      before => ({ spaceId, ...rest, ...this.#records.get(spaceId), ...before }),
+      'strict',
+    );
   }
 
   /** The public key with which the device signs, or will if `made` is stored. */
@@ -153,8 +169,10 @@ export class ProfileStore {
     const spaces = await this.#connection.use(database => database.getAll('spaces'));
     return spaces.sort((a, b) => b.openedMs - a.openedMs);
   }
-  space(spaceId: SpaceId): Promise<SpaceRecord | undefined> {
-    return this.#connection.use(database => database.get('spaces', spaceId));
+  async space(spaceId: SpaceId): Promise<SpaceRecord | undefined> {
+    const space = await this.#connection.use(database => database.get('spaces', spaceId));
+    if (space !== undefined) this.#records.set(spaceId, space);
+    return space;
   }
   /**
    * As any tab of the device has last stored it. If the database cannot be reopened, the copy in
@@ -204,7 +222,7 @@ export class ProfileStore {
       const named = owner === undefined && space && { ...space, names: [...(space.names ?? []), name] };
       if (named) await transaction.store.put(named, spaceId);
       await transaction.done;
-      if (named) storeAside(named);
+      if (named) this.#stored(named);
       return owner?.spaceId ?? spaceId;
     });
   }
@@ -284,9 +302,13 @@ export class ProfileStore {
       const space = changed(await transaction.store.get(spaceId));
       if (space !== undefined) await transaction.store.put(space, spaceId);
       await transaction.done;
-      if (space !== undefined) storeAside(space);
+      if (space !== undefined) this.#stored(space);
       return space;
     });
+  }
+  #stored(space: SpaceRecord): void {
+    this.#records.set(space.spaceId, space);
+    storeAside(space);
   }
 
   close(): void {

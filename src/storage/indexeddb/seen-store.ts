@@ -36,6 +36,7 @@ export class SeenStore {
         db.createObjectStore('met');
       },
     });
+    connection.onGone = () => void connection.recreate().catch(() => undefined);
     return new SeenStore(connection, spaceId);
   }
 

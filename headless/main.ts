@@ -6,6 +6,8 @@ import { readOptions, usage, version, type PeerOptions } from './options.ts';
 import { readVaultOptions, type VaultOptions } from './vault-options.ts';
 import { errorMessage } from '../src/base/errors.ts';
 
+const progressEveryMs = 3000;
+
 const print = (line: string): void => {
   process.stdout.write(`${line}\n`);
 };
@@ -86,14 +88,35 @@ async function withFile(options: PeerOptions, { to, path }: NonNullable<PeerOpti
   });
   await peer.close().finally(endNodeWebRtc);
 }
+/** Says how far a long task is, every few seconds. */
+function progressPrinter(): (stage: string, share: number) => void {
+  let printedMs = performance.now();
+  return (stage, share) => {
+    if (performance.now() - printedMs < progressEveryMs) return;
+    printedMs = performance.now();
+    print(`${stage}: ${String(Math.floor(100 * share))}%`);
+  };
+}
 async function exported({ runtime }: AlwaysOn, path: string): Promise<void> {
   const { exportTo } = await import('./backup.ts');
-  print(`Wrote ${await exportTo(path, runtime)} changes to ${path}.`);
+  const count = await exportTo(path, runtime, {
+    lacks: names =>
+      fail(`The backup will lack these attached files, which this copy does not have:\n${names.join('\n')}`),
+    progress: progressPrinter(),
+  });
+  print(`Wrote ${count} changes to ${path}.`);
 }
 async function imported({ runtime }: AlwaysOn, path: string): Promise<void> {
   const { importFrom } = await import('./backup.ts');
-  const imported = await importFrom(path, runtime);
+  const progress = progressPrinter();
+  const imported = await importFrom(path, runtime, share => progress('reading', share));
+  const { added = 0, failed = [] } = imported.files ?? {};
   print(`Added ${imported.added} changes from ${path}.`);
+  if (added > 0) print(`Added ${added} attached ${added === 1 ? 'file' : 'files'}.`);
+  if (imported.hasStore)
+    print('Its store and bookings are kept for a takeover, in case the others are lost.');
+  if (failed.length > 0)
+    fail(`These attached files are damaged in it, or do not fit here:\n${failed.join('\n')}`);
   if (!imported.ok) fail(`Not all of it could be taken: ${imported.reason}.`);
 }
 

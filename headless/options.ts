@@ -64,7 +64,7 @@ const copyOptions: Options = {
   vitals,
   export: {
     takes: 'FILE',
-    help: "write the copy to a file, sealed with the space's key, and stop. Attached files are not in it",
+    help: 'write the copy, with its attached files and its store, to an encrypted file, and stop',
     set: (given, path) => (given.file = { to: 'export', path }),
   },
   import: {

@@ -20,7 +20,7 @@ const pollEveryMs = 15_000;
 export async function runVault(options: VaultOptions, { print: say, warn }: Log): Promise<void> {
   const { dataDir, vitalsPort } = options;
   const report = (): void => {
-    say(holdingSentence(vault.listing));
+    say(holdingSentence(vault));
     if (damagedIn(vault.listing) > 0)
       warn('A file on this disk is damaged. The device that set up the vault replaces it at its next visit.');
   };
@@ -75,12 +75,12 @@ export async function runVault(options: VaultOptions, { print: say, warn }: Log)
   say(`Vitals: http://127.0.0.1:${String(port)}/healthz and /metrics`);
 }
 
-export function holdingSentence({ files, bytesMax }: Listing): string {
+function holdingSentence({ listing: { files, bytesMax }, segments }: Vault): string {
   const newest = files.at(-1);
   if (newest === undefined) return 'It is empty, and waits for the device that set it up.';
   const count = files.length === 1 ? '1 file' : `${String(files.length)} files`;
   const when = new Date(Date.now() - newest.ageMs).toISOString().slice(0, 16).replace('T', ' ');
-  return `It keeps ${count}, ${sizeOf(bytesIn(files))} of at most ${sizeOf(bytesMax)}. The newest came ${when} UTC.`;
+  return `It keeps ${count}, ${sizeOf(bytesIn(files) + bytesIn(segments))} of at most ${sizeOf(bytesMax)}. The newest came ${when} UTC.`;
 }
 
 function sizeOf(bytes: number): string {
@@ -108,7 +108,7 @@ function reportsOf(vault: Vault, options: VaultOptions): Reports {
     return {
       ok: reasons.length === 0,
       ...(reasons.length === 0 ? {} : { reason: reasons.join('; ') }),
-      ...{ signaling, files: files.length, bytes: bytesIn(files), bytesMax },
+      ...{ signaling, files: files.length, bytes: bytesIn(files) + bytesIn(vault.segments), bytesMax },
       ageSeconds: ageMs === undefined ? null : Math.floor(ageMs / 1000),
     };
   };
@@ -118,7 +118,7 @@ function reportsOf(vault: Vault, options: VaultOptions): Reports {
       ...gauge('well', '1 while files are taken, and none is damaged.', Number(ok)),
       ...gauge('signaling', '1 while a signaling server is reached.', Number(signaling === 'connected')),
       ...gauge('vault_files', 'Files on the disk.', files),
-      ...gauge('vault_bytes', 'Their size.', bytes),
+      ...gauge('vault_bytes', 'Their size, with that of attached files.', bytes),
       ...gauge('vault_bytes_max', 'The limit of their size.', bytesMax),
       ...gauge('vault_age_seconds', 'Since the newest came; NaN without one.', ageSeconds ?? NaN),
       '',

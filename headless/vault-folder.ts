@@ -9,7 +9,7 @@ import { mkdir, open, readdir, readFile, rename, rm, stat, type FileHandle } fro
 import { join } from 'node:path';
 import { vaultFileBytesMax, vaultFilesMax, vaultPieceBytesMax } from '../src/base/limits.ts';
 import type { Upload } from '../src/services/vault/admission.ts';
-import type { ListedFile, VaultFile } from '../src/services/vault/messages.ts';
+import type { ListedFile, Segment, VaultFile } from '../src/services/vault/messages.ts';
 import { syncFolder, unlessMissing, writeDurably } from '../src/space/process/durable-files.ts';
 import { parseChecksummedJson, checksummedJson } from '../src/space/process/checksummed-json.ts';
 
@@ -27,6 +27,9 @@ export const vaultPoints = [
 export type VaultReach = (point: (typeof vaultPoints)[number]) => Promise<void>;
 
 const FILE = /^(\d{8})-([0-9a-f]{64})\.(whole|part)$/;
+const SEGMENT = /^([0-9a-f]{64})-([0-9a-f]{64})$/;
+/** One listing checks about this much of the segments, so that its answer is in time. */
+const checkedAtOnceBytes = 256e6;
 /** A disk may change a file without a trace, so each is read again after this long. */
 const checkEveryMs = 24 * 3600_000;
 
@@ -48,16 +51,25 @@ interface StoredFile extends VaultFile {
   readonly isDamaged: boolean;
 }
 
+interface StoredSegment extends Segment {
+  readonly path: string;
+  checkedMs: number;
+  isDamaged: boolean;
+}
+
 export class VaultFolder {
   readonly #folder: string;
   readonly #files: string;
+  readonly #attachments: string;
   readonly #reach: VaultReach;
+  #segments: StoredSegment[] = [];
   #stored: StoredFile[] = [];
   #upload: (Upload & { readonly handle: FileHandle; readonly hash: Hash }) | undefined;
 
   constructor(folder: string, reach: VaultReach = () => Promise.resolve()) {
     this.#folder = folder;
     this.#files = join(folder, 'files');
+    this.#attachments = join(folder, 'attachments');
     this.#reach = reach;
   }
 
@@ -80,6 +92,10 @@ export class VaultFolder {
     return this.#stored.map(({ name, isWhole, bytes, isDamaged, storedMs: keptMs }) => {
       return { name, isWhole, bytes, isDamaged, ageMs: Math.max(0, Math.round(Date.now() - keptMs)) };
     });
+  }
+  /** The intact ones, as of the last `scanSegments` and the changes since. */
+  get segments(): readonly Segment[] {
+    return this.#segments.filter(({ isDamaged }) => !isDamaged);
   }
   get upload(): Upload | undefined {
     return this.#upload;
@@ -113,9 +129,58 @@ export class VaultFolder {
     this.#stored = found;
   }
 
+  /** Finds the segments that the disk holds now, and checks some of those that are due. */
+  async scanSegments(): Promise<void> {
+    const known = new Map(this.#segments.map(one => [one.path, one]));
+    const found: StoredSegment[] = [];
+    for (const entry of ((await readdir(this.#attachments).catch(unlessMissing)) ?? []).sort()) {
+      const [, label, name] = SEGMENT.exec(entry) ?? [];
+      if (label === undefined || name === undefined) continue;
+      const path = join(this.#attachments, entry);
+      const bytes = known.get(path)?.bytes ?? Math.min((await stat(path)).size, vaultFileBytesMax);
+      found.push(
+        known.get(path) ?? {
+          label,
+          name,
+          path,
+          bytes,
+          isWhole: false,
+          checkedMs: -Infinity,
+          isDamaged: false,
+        },
+      );
+    }
+    this.#segments = found;
+    let leftBytes = checkedAtOnceBytes;
+    const due = found.filter(({ checkedMs }) => performance.now() - checkedMs >= checkEveryMs);
+    for (const one of due.sort(
+      (a, b) => Number(a.checkedMs > b.checkedMs) - Number(a.checkedMs < b.checkedMs),
+    )) {
+      if (leftBytes <= 0) break;
+      // Opening a small file takes as long as reading this much.
+      leftBytes -= one.bytes + vaultPieceBytesMax;
+      one.isDamaged = (await hashOf(one.path)) !== one.name;
+      one.checkedMs = performance.now();
+    }
+  }
+  async dropSegment(label: string): Promise<void> {
+    for (const { path } of this.#segments.filter(one => one.label === label)) await rm(path, { force: true });
+    this.#segments = this.#segments.filter(one => one.label !== label);
+  }
+  async #keepSegment(segment: Segment): Promise<void> {
+    const path = join(this.#attachments, `${segment.label}-${segment.name}`);
+    if ((await mkdir(this.#attachments, { recursive: true, mode: 0o700 })) !== undefined)
+      await syncFolder(this.#folder);
+    await this.dropSegment(segment.label);
+    await rename(this.#incoming, path);
+    await syncFolder(this.#attachments);
+    this.#segments.push({ ...segment, path, checkedMs: performance.now(), isDamaged: false });
+  }
+
   /** Empty if the file is gone or ends before `offset`. */
   async read(name: string, offset: number): Promise<Uint8Array> {
-    const path = this.#stored.find(one => one.name === name)?.path;
+    const isNamed = (one: VaultFile): boolean => one.name === name;
+    const path = (this.#stored.find(isNamed) ?? this.#segments.find(isNamed))?.path;
     const handle = path === undefined ? undefined : await open(path, 'r').catch(unlessMissing);
     if (handle === undefined) return new Uint8Array();
     try {
@@ -154,6 +219,10 @@ export class VaultFolder {
     await handle.close();
     this.#upload = undefined;
     await this.#reach('put.synced');
+    if (file.label !== undefined) {
+      await this.#keepSegment({ ...file, label: file.label });
+      return 'kept';
+    }
     const number = String((this.#stored.at(-1)?.number ?? 0) + 1).padStart(8, '0');
     await rename(
       this.#incoming,

@@ -6,13 +6,19 @@ import { firstPageIdOf } from '../src/base/ids.ts';
 import { spaceKeysOf, type SpaceKeys } from '../src/base/space-keys.ts';
 import { covers } from '../src/clocks/vector-clock.ts';
 import { ingestBackup } from '../src/space/backup/ingest-backup.ts';
+import type { AttachedFiles } from '../src/space/vault/attachments.ts';
 import { asVisitor, fetchFiles, type Fetched } from '../src/space/vault/fetch.ts';
-import { bringUpToDate, generateKey, type StoredSpace, type Notes } from '../src/space/vault/keeper.ts';
+import {
+  bringUpToDate,
+  generateKey,
+  type Holdings,
+  type StoredSpace,
+  type Notes,
+} from '../src/space/vault/keeper.ts';
 import { nobody, type Network, type Signer } from '../src/space/vault/room.ts';
 import { MemoryStore } from '../src/storage/memory-store.ts';
 import { nobleCrypto } from '../src/base/crypto.ts';
 import { encodeKeepFragment } from '../src/services/vault/link.ts';
-import type { Listing } from '../src/services/vault/messages.ts';
 import { openMember, type OpenMember } from './open-member.ts';
 import type { VaultReach } from './vault-folder.ts';
 import { diskOf, randomWords, Search } from './vault-search.testing.ts';
@@ -29,6 +35,7 @@ export class Laptop {
   device: Signer;
   keys: SpaceKeys;
   entry: Uint8Array | undefined;
+  attached: AttachedFiles | undefined;
   notes: Notes = { pending: this.firstKey };
   readonly #member: OpenMember;
 
@@ -58,6 +65,7 @@ export class Laptop {
     return {
       ...{ keys: this.keys, device: this.device, replica, driver },
       take: encrypted => ingestBackup(nobleCrypto, this.keys, encrypted, taking),
+      attached: () => Promise.resolve(this.attached),
       entry: { get: () => this.entry, set: value => (this.entry = value) },
       notes: { get: () => this.notes, set: changed => (this.notes = { ...this.notes, ...changed }) },
     };
@@ -98,7 +106,7 @@ export class Laptop {
     while (vault.signaling !== 'connected') await new Promise(resolve => setTimeout(resolve, 5));
     return Object.assign(vault, { news });
   }
-  bringUpToDate(): Promise<Listing | undefined> {
+  bringUpToDate(): Promise<Holdings | undefined> {
     return bringUpToDate(this.space, this.network, never);
   }
   fetch(key: Uint8Array): Promise<Fetched> {

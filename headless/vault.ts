@@ -8,6 +8,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { assertNever } from '../src/base/assert.ts';
 import { equalBytes } from '../src/base/bytes.ts';
+import { vaultSegmentsListedMax } from '../src/base/limits.ts';
 import { nodePlatform } from '../src/net/node-webrtc/node-platform.ts';
 import type { LinkId, OtherVersion, SignalingState } from '../src/net/transport.ts';
 import { signEd25519 } from '../src/net/webrtc/ed25519.ts';
@@ -25,6 +26,7 @@ import {
   type Answer,
   type Listing,
   type Request,
+  type Segment,
 } from '../src/services/vault/messages.ts';
 import { VaultFolder, type VaultReach, type VaultState } from './vault-folder.ts';
 import { readKeepLink, type VaultOptions } from './vault-options.ts';
@@ -114,6 +116,7 @@ export class Vault {
       const device = { deviceKey, sign: (message: Uint8Array) => signEd25519(signingKey, message) };
       await folder.abandon();
       await folder.scan();
+      await folder.scanSegments();
       const parts = { folder, guard, device, network, bytesMax, notify: tell };
       const vault = new Vault(parts, state, link, given !== undefined && !isOwn);
       await vault.#enter();
@@ -126,6 +129,9 @@ export class Vault {
 
   get listing(): Listing {
     return { files: this.#parts.folder.files, bytesMax: this.#parts.bytesMax };
+  }
+  get segments(): readonly Segment[] {
+    return this.#parts.folder.segments;
   }
   get signalingUrls(): readonly string[] {
     return this.#parts.network.signalingUrls;
@@ -196,8 +202,9 @@ export class Vault {
     const { folder } = this.#parts;
     try {
       if (request.type === 'list' || request.type === 'drop') await this.#scan();
+      if (request.type === 'list-segments' && request.skip === 0) await folder.scanSegments();
       const upload = this.#uploader === visitor ? folder.upload : undefined;
-      const refusal = refusalOf(request, visitor.isOwner, this.listing, upload);
+      const refusal = refusalOf(request, visitor.isOwner, this.listing, upload, folder.segments);
       if (refusal === 'quota') this.#troubled({ type: 'refused', reason: refusal, detail: '' });
       return refusal === undefined ? await this.#carryOut(request, visitor) : refused(refusal);
     } catch (error) {
@@ -221,13 +228,21 @@ export class Vault {
         if (written === 'wrong-name') return refused(written);
         if (written === 'kept') {
           this.trouble = undefined;
-          tell({ type: 'changed' });
+          if (request.file.label === undefined) tell({ type: 'changed' });
         }
         return { type: 'done' };
       }
       case 'drop':
         await folder.dropBefore(request.before);
         tell({ type: 'changed' });
+        return { type: 'done' };
+      case 'list-segments':
+        return {
+          type: 'segments',
+          segments: folder.segments.slice(request.skip, request.skip + vaultSegmentsListedMax),
+        };
+      case 'drop-segment':
+        await folder.dropSegment(request.label);
         return { type: 'done' };
       case 'rekey':
         if (!equalBytes(request.key, this.#link.key)) await this.#rekey(request.key);

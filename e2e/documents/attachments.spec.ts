@@ -19,6 +19,7 @@ import {
   statusOf,
 } from './attached.ts';
 import { linkOf, lockWithout, worksUnder } from '../access/rotation.ts';
+import { innerEndOf } from '../../src/sync/backup.ts';
 import { expect, test } from '../support/test.ts';
 import { withoutWebRtc } from '../network/without-webrtc.ts';
 import { allEqual, Writer } from '../support/writer.ts';
@@ -271,7 +272,7 @@ test('a card takes a file, and a reader fetches it but never counts; removing a 
   expect(errorsOf(ana, reader)).toEqual([]);
 });
 
-test('Import attaches what it cannot read, Export includes it, and a backup holds only the list @slow', async ({
+test('Import attaches what it cannot read, and Export and a backup include it or name it @slow', async ({
   browser,
   server,
 }) => {
@@ -303,18 +304,24 @@ test('Import attaches what it cannot read, Export includes it, and a backup hold
 
   const link = await ana.shareLink();
   await ana.page.getByRole('link', { name: 'Settings' }).click();
-  await expect(ana.page.getByText('but not its attached files')).toBeVisible();
-  const backup = await saved(ana, ana.page.getByRole('button', { name: 'Back up this space' }));
-  expect(backup.length).toBeLessThan(lease.buffer.length);
+  const backUp = (writer: Writer) => writer.page.getByRole('button', { name: 'Back up this space' });
+  const backup = await saved(ana, backUp(ana));
   expect(errorsOf(ana)).toEqual([]);
   await ana.page.context().close();
+  const restore = async (writer: Writer, bytes: Uint8Array) => {
+    await writer.page.evaluate(
+      text =>
+        globalThis.peerloom?.session.storage.importFile(
+          new Blob([Uint8Array.from(atob(text), one => one.charCodeAt(0))]),
+        ),
+      Buffer.from(bytes).toString('base64'),
+    );
+    await writer.loaded();
+  };
 
+  // Cut off before its attached files, a backup brings only their names.
   const bo = await open(browser, link, 'Bo');
-  await bo.page.evaluate(
-    bytes => globalThis.peerloom?.session.storage.importFile(new Blob([new Uint8Array(bytes)])),
-    [...backup],
-  );
-  await bo.loaded();
+  await restore(bo, backup.subarray(0, innerEndOf(backup)));
   const files = await openFiles(bo);
   await expect(boxOf(bo, lease.name)).toContainText('Available when another device is online');
   // The same content has the same id, so adding it again heals the old link.
@@ -325,4 +332,14 @@ test('Import attaches what it cannot read, Export includes it, and a backup hold
     'files/The lease.pdf',
   ]);
   await expect(bo.page.getByText('Saved without Budget.xlsx')).toBeVisible();
+  await bo.page.keyboard.press('Escape');
+  await bo.page.getByRole('link', { name: 'Settings' }).click();
+  await backUp(bo).click();
+  const question = bo.page.getByRole('dialog', { name: 'Back up without some files?' });
+  await expect(question).toContainText('“Budget.xlsx”');
+  await question.getByRole('button', { name: 'Cancel' }).click();
+
+  await restore(bo, backup);
+  const again = await exportAll(bo);
+  expect(hashOf(again['files/Budget.xlsx'] ?? new Uint8Array())).toBe(hashOf(budget.buffer));
 });

@@ -224,6 +224,7 @@ const limits: Record<string, () => Promise<void> | void> = {
     const exported = { name: 'Page.md', blob: new Blob(['text']) };
     const film = { id: 'f', name: 'Film.mp4', size: 4e9 - 3 } as SpaceFile;
     const { blob, missing } = await withAttachments(
+      {} as Parameters<typeof withAttachments>[0],
       exported,
       [film],
       new AbortController().signal,

@@ -31,6 +31,10 @@ export const backupBatchesMax = 4 * 1024 * 1024;
 export const vaultFileBytesMax = 1024 * 1024 * 1024;
 /** Files in one vault: two whole ones, each with all that may follow it, and some to spare. */
 export const vaultFilesMax = 256;
+/** Segments of attached files in one vault. Each file has at least one. */
+export const vaultSegmentsMax = 100_000;
+/** Segments in one answer of a vault. */
+export const vaultSegmentsListedMax = 1000;
 /** How much of a file one message carries. One is under way at a time: 2.6 MB/s at 50 ms. */
 export const vaultPieceBytesMax = 128 * 1024;
 /** Keys under which a vault may still wait: one for each key rotation that it has missed. */

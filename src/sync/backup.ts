@@ -36,12 +36,17 @@ export interface Backup {
   readonly clock: ReadonlyVectorClock;
   /** Signed batches and packs, in an order that meets every dependency. */
   readonly batches: readonly Uint8Array[];
+  /** What the log does not hold: the store, and the key to the attached files that follow. */
+  readonly extras?: Uint8Array;
 }
 
 // ── What is sealed ──────────────────────────────────────────────────────────────────────────────────────────
 
-export const encodeBackup = (backup: Backup): Uint8Array<ArrayBuffer> =>
-  concatBytes(encodeBackupHead(backup, backup.batches.length), encodeBackupItems(backup.batches));
+export const encodeBackup = ({ batches, extras, ...head }: Backup): Uint8Array<ArrayBuffer> =>
+  concatBytes(
+    encodeBackupHead(head, batches.length),
+    encodeBackupItems(extras === undefined ? batches : [...batches, extras]),
+  );
 
 /** What comes before `count` items. */
 export function encodeBackupHead(
@@ -71,7 +76,13 @@ export function decodeBackup(bytes: Uint8Array): Decoded<Backup> {
     if (count > reader.left) reader.fail('short');
     const batches: Uint8Array[] = [];
     for (let n = 0; n < count; n++) batches.push(reader.varBytes(messageBytesMax));
-    return { spaceId, since, clock, batches };
+    return {
+      spaceId,
+      since,
+      clock,
+      batches,
+      ...(reader.left > 0 && { extras: reader.varBytes(reader.left) }),
+    };
   });
 }
 
@@ -155,4 +166,31 @@ export function chunksOf(plain: Uint8Array): EncryptedChunk[] {
       bytes: plain.subarray(n * chunkBytes, (n + 1) * chunkBytes),
     };
   });
+}
+
+// ── With extras ─────────────────────────────────────────────────────────────────────────────────────────────
+
+/** A file with extras has this version, then the length of an inner file, that file, and the attached files. */
+const outerVersion = 3;
+export const outerHeaderBytes = magic.length + 1 + 8;
+
+export function encodeOuterHeader(innerBytes: number): Uint8Array<ArrayBuffer> {
+  const header = concatBytes(magic, Uint8Array.of(outerVersion), new Uint8Array(8));
+  new DataView(header.buffer).setBigUint64(magic.length + 1, BigInt(innerBytes));
+  return header;
+}
+
+/** Where the inner file ends. Undefined unless `start` is the start of an outer one. */
+export function innerEndOf(start: Uint8Array): number | undefined {
+  if (start.length < outerHeaderBytes || start[magic.length] !== outerVersion) return undefined;
+  if (magic.some((byte, at) => start[at] !== byte)) return undefined;
+  return (
+    outerHeaderBytes + Number(new DataView(start.buffer, start.byteOffset).getBigUint64(magic.length + 1))
+  );
+}
+
+/** `file` itself if it has no extras. Of the start of a file, returns the start of the inner one. */
+export function innerFileOf(file: Uint8Array): Uint8Array {
+  const end = innerEndOf(file);
+  return end === undefined ? file : file.subarray(outerHeaderBytes, end);
 }

@@ -52,7 +52,6 @@ export const strings = {
       'Synchronous: the safest, but you may wait for devices that are away. Until then, closing the tab asks first.',
     ),
   },
-  notInBackups: t('files.notInBackups', 'Backups don’t hold files, but Export includes them.'),
 
   /** A button's label with its file, for screen readers. */
   actionOn: (label: string, name: string): string => t('files.actionOn', '{label} {name}', { label, name }),

@@ -146,8 +146,7 @@ class WsFiles extends LitElement {
         ${this.#choice(files, 'copies', strings.copiesOptions)}
         ${this.#choice(files, 'safe', strings.safeOptions)}
         <p class="quiet">${strings.aboutSafe[files.policy.safe]}</p>
-      </details>
-      <p class="quiet">${strings.notInBackups}</p>`;
+      </details>`;
   }
 
   override render(): TemplateResult {

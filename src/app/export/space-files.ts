@@ -10,7 +10,7 @@ import type { Effect } from '../../replica/effects.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { SpaceList } from '../session/space-list-session.ts';
-import type { EncryptedCopy, ImportResult, OnProgress } from '../session/storage-session.ts';
+import type { EncryptedCopy, ImportResult, MayLack, OnProgress } from '../session/storage-session.ts';
 import type { Locks } from '../../space/access/api.ts';
 import { until, type Watched } from '../../space/until.ts';
 import { fromBase64Url, toHex } from '../../base/bytes.ts';
@@ -20,11 +20,28 @@ import {
   decodeBackupWithAccess,
   encodeBackupWithAccess,
 } from '../../space/backup/backup-with-access.ts';
+import {
+  beginBackup,
+  checkFiles,
+  readLogPart,
+  restoreExtras,
+  sourceOf,
+} from '../../space/backup/whole-backup.ts';
+import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { filesIfAny } from '../attachments/entrance.ts';
+import { reachableBlob } from '../attachments/sources.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 5000;
+/** Bytes are handed to the browser as a Blob this often, so that they leave the heap. */
+const partBytes = 8 * 1024 * 1024;
+/** Of the time that a backup of attached files takes, about this much is checking them. */
+const checkingShare = 0.3;
 
 export interface SpaceFiles {
+  readonly runtime: SpaceRuntime;
+  readonly session: SpaceSession;
   readonly replica: Replica;
   readonly driver: Watched;
   readonly keys: SpaceKeys;
@@ -63,7 +80,26 @@ export async function toFileFor(
 }
 
 /** The whole space, with what a device needs to go on from it. */
-export async function toBackup(files: SpaceFiles, progress?: OnProgress): Promise<EncryptedCopy> {
+export async function toBackup(
+  current: () => SpaceFiles,
+  progress?: OnProgress,
+  mayLack?: MayLack,
+): Promise<EncryptedCopy | undefined> {
+  const { runtime, session } = current();
+  const attached = await filesIfAny(session);
+  const checked = attached === undefined ? 0 : checkingShare;
+  const { held, lacking: absent } = await checkFiles(
+    runtime,
+    share => progress?.(checked * share),
+    async ({ id }) => {
+      const file = attached?.get(id);
+      return file !== undefined && (await reachableBlob(session, file)) !== undefined;
+    },
+  );
+  const lacking = absent.map(({ name }) => name);
+  if (lacking.length > 0 && (await mayLack?.(lacking)) === false) return undefined;
+  // The key may have been replaced meanwhile.
+  const files = current();
   const { replica } = files;
   // In a restricted space, the link that is saved with the file lets a device write only if the file has its
   // record.
@@ -76,9 +112,22 @@ export async function toBackup(files: SpaceFiles, progress?: OnProgress): Promis
   );
   // A storage failure is already shown, and makes the backup all the more useful.
   if (!isSettled) throw new Error('the latest changes are still being saved, so the backup would lack them');
-  const { file, missing } = await encryptLog(files, new Map(), progress);
-  if (pointers.length === 0) return { file, missing };
-  return { file: new Blob([encodePointers(pointers), file], { type: file.type }), missing };
+  const { missing, writeTo } = await beginBackup(runtime, {
+    files: held,
+    head: pointers.length === 0 ? undefined : encodePointers(pointers),
+    progress: share => progress?.(checked + (1 - checked) * share),
+  });
+  const parts: Blob[] = [];
+  const waiting: Uint8Array<ArrayBuffer>[] = [];
+  let waitingBytes = 0;
+  await writeTo(bytes => {
+    waiting.push(bytes as Uint8Array<ArrayBuffer>);
+    waitingBytes += bytes.length;
+    if (waitingBytes < partBytes) return;
+    parts.push(new Blob(waiting.splice(0)));
+    waitingBytes = 0;
+  });
+  return { file: new Blob([...parts, ...waiting], { type: 'application/octet-stream' }), missing, lacking };
 }
 
 /**
@@ -89,14 +138,16 @@ export async function importFile(
   files: () => SpaceFiles,
   file: Blob,
   linkKey?: Uint8Array,
+  progress?: OnProgress,
 ): Promise<ImportResult> {
   await until(files().driver, () => files().replica.verification.type !== 'reading');
-  const { accessFiles, backup: bytes } = decodeBackupWithAccess(new Uint8Array(await file.arrayBuffer()));
+  const source = sourceOf(file);
+  const { accessFiles, backup: bytes } = decodeBackupWithAccess(await readLogPart(source));
   for (const accessFile of accessFiles) {
     const accessBackup = await openBackup(nobleCrypto, files().keys.storage, accessFile);
     if (accessBackup.ok) await follow(files, accessBackup.backup);
   }
-  const { driver, replica, keys, run, restored } = files();
+  const { driver, replica, keys, run, restored, runtime, session } = files();
   let opened: Backup | undefined;
   const taken = await ingestBackup(nobleCrypto, keys, bytes, {
     replica,
@@ -110,11 +161,17 @@ export async function importFile(
   // A vault's access file, which is news only to a device without an access list.
   if (opened?.clock.size === 0 && replica.gate === undefined) await follow(files, opened);
   else if (opened?.since.size === 0 && isRestore && accessFiles.length === 0) restored();
+  if (opened?.extras !== undefined) {
+    await filesIfAny(session);
+    const extras = await restoreExtras(runtime, source, opened.extras, progress);
+    if (extras.hasStore) restored();
+    return { ...taken, ...(extras.files && { files: extras.files }) };
+  }
   if (opened !== undefined || linkKey === undefined) return taken;
   // Only its access lists for now: under the old key, the rest could reach a device that they remove.
   const newer = await openBackup(nobleCrypto, linkKey, bytes);
   if (!newer.ok || !(await follow(files, newer.backup))) return taken;
-  return importFile(files, file, linkKey);
+  return importFile(files, file, linkKey, progress);
 }
 
 /** Passes a file's access lists to the device. Resolves with whether they gave it another key. */

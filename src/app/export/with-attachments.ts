@@ -3,6 +3,7 @@ import { unzipSync, Zip, ZipDeflate, ZipPassThrough } from 'fflate';
 import { fileAddresses } from '../../space/files/address.ts';
 import type { SpaceFile } from '../../space/files/space-file.ts';
 import { filesIfAny } from '../attachments/entrance.ts';
+import { reachableBlob } from '../attachments/sources.ts';
 import { contentOf } from '../documents/by-kind.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -35,28 +36,13 @@ export async function attachedTo(
   return all.filter(({ address }) => text.includes(address));
 }
 
-/** Undefined once no reachable device has the file. */
-async function blobOf(file: SpaceFile, signal: AbortSignal): Promise<Blob | undefined> {
-  const gone = new AbortController();
-  const check = (): void => {
-    const { local, holders } = file.status;
-    if (local !== 'here' && local !== 'fetching' && !holders.some(({ isReachable }) => isReachable))
-      gone.abort();
-  };
-  check();
-  const looking = setInterval(check, 1000);
-  const blob = await file.blob({ signal: AbortSignal.any([signal, gone.signal]) }).catch(() => undefined);
-  clearInterval(looking);
-  signal.throwIfAborted();
-  return blob;
-}
-
 function pathOf({ name }: SpaceFile, taken: Map<string, number>): string {
   const [, stem = name, extension = ''] = /^(.+)\.([\p{L}\p{N}]{1,16})$/u.exec(name) ?? [];
   return `files/${freeName(stem, extension, taken)}`;
 }
 
 export async function withAttachments(
+  session: SpaceSession,
   exported: ExportedFile,
   files: readonly SpaceFile[],
   signal: AbortSignal,
@@ -78,7 +64,9 @@ export async function withAttachments(
   for (const [done, file] of files.entries()) {
     progress(done);
     const blob =
-      bytes + exported.blob.size + file.size > zipBytesMax ? undefined : await blobOf(file, signal);
+      bytes + exported.blob.size + file.size > zipBytesMax
+        ? undefined
+        : await reachableBlob(session, file, signal);
     if (blob === undefined) {
       missing.push(file.name);
       continue;

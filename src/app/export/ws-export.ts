@@ -71,7 +71,7 @@ export class WsExport extends LitElement {
           : await exportDocument(session, document, format);
       const attached = await attachedTo(session, this.whole ? undefined : document, format);
       const progress = (done: number): void => void (this.message = strings.adding(done, attached.length));
-      const saved = file && (await withAttachments(file, attached, signal, progress));
+      const saved = file && (await withAttachments(session, file, attached, signal, progress));
       if (saved !== undefined) saveFile(saved.name, saved.blob);
       if (saved !== undefined && saved.missing.length > 0) this.message = strings.missing(saved.missing);
       else this.dialog.close();

@@ -129,7 +129,7 @@ export class LocalSession implements SpaceSession {
       () => {
         const { replica, keys } = runtime;
         return {
-          ...{ replica, driver, keys, imageStore: spaceList },
+          ...{ replica, driver, keys, runtime, session: this, imageStore: spaceList },
           run: effects => replica === runtime.replica && driver.run(effects),
           locks: () => this.locks(),
           pointers: () => runtime.locks.loaded?.codes.pointers().keys(),

@@ -6,6 +6,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { cleanName } from '../../replica/peers/profile.ts';
 import { pointersIn } from '../../space/backup/backup-with-access.ts';
 import { ingestBackup } from '../../space/backup/ingest-backup.ts';
+import { readLogPart, restoreExtras, sourceOf, type ByteSource } from '../../space/backup/whole-backup.ts';
 import { deviceOf } from '../../space/access/access-state.ts';
 import { type RecoveryCode, parseCode, recoveryCodeOf } from '../../space/recovery/code.ts';
 import { type Pointer, openPointer } from '../../space/recovery/pointer.ts';
@@ -13,6 +14,7 @@ import { findSpaces } from '../../space/recovery/recover.ts';
 import { type Recovered, recoverSpaces } from '../../space/recovery/space-recovery.ts';
 import { decidersOf } from '../../space/services/decisions.ts';
 import { ask, askFor } from '../../ui/ask.ts';
+import { restoredFilesSentences } from '../attachments/backup-strings.ts';
 import { setRestored } from '../session/restored.ts';
 import { type OpenSpace, applyRecord } from './open-spaces.ts';
 import { type Task, type TaskContext, addHref, appAddress, confirmOwnBrowser, joinWith } from './tasks.ts';
@@ -59,10 +61,9 @@ export const bringSpaces: Task = async context => {
     );
   draw();
   const file = form.get('backup');
-  const backup =
-    file instanceof File && file.name !== '' ? new Uint8Array(await file.arrayBuffer()) : undefined;
-  const opened =
-    backup && (await Promise.all(pointersIn(backup).map(box => openPointer(tools, code, box)))).find(Boolean);
+  const backup = file instanceof File && file.name !== '' ? sourceOf(file) : undefined;
+  const boxes = backup === undefined ? [] : pointersIn(await readLogPart(backup));
+  const opened = (await Promise.all(boxes.map(box => openPointer(tools, code, box)))).find(Boolean);
   if (backup !== undefined && opened === undefined) notes.push(strings.bring.notForCode);
 
   const take = recoverSpaces({
@@ -71,7 +72,7 @@ export const bringSpaces: Task = async context => {
     signal,
     join: async pointer => {
       const space = await spaces.join(pointer.link);
-      if (backup !== undefined && pointer === opened) await restore(context, space, backup);
+      if (backup !== undefined && pointer === opened) notes.push(...(await restore(context, space, backup)));
       return space;
     },
     confirm: (first, name) =>
@@ -139,15 +140,23 @@ async function arrived(
   report(spaceId, { ...(await spaces.addToSpaceList(space)), state: strings.states[type] });
 }
 
-async function restore({ tools }: TaskContext, { runtime }: OpenSpace, backup: Uint8Array): Promise<void> {
+/** Resolves with what is to be said about its attached files. */
+async function restore(
+  { tools }: TaskContext,
+  { runtime }: OpenSpace,
+  backup: ByteSource,
+): Promise<string[]> {
   const { driver, keys, replica } = runtime;
-  const taken = await ingestBackup(tools.crypto, keys, backup, {
+  let extras: Uint8Array | undefined;
+  const taken = await ingestBackup(tools.crypto, keys, await readLogPart(backup), {
     driver,
     replica,
     patienceMs: 5000,
     run: effects => replica === driver.replica && driver.run(effects),
+    opened: opened => (extras = opened.extras),
   });
   // After a later key rotation or an erasure, the rest has to come from a member or the mailbox.
   const isOutdated = replica !== driver.replica || (replica.gate?.generation ?? 0) > 0;
   if (!taken.ok && !(taken.reason === 'incomplete' && isOutdated)) throw new TaskFailure('damaged-backup');
+  return restoredFilesSentences((await restoreExtras(runtime, backup, extras)).files);
 }

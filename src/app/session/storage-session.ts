@@ -1,5 +1,6 @@
 /** The UI's interface to this device's storage and to backup files. */
 import type { DeviceId } from '../../base/ids.ts';
+import type { RestoredFiles } from '../../space/backup/attachments.ts';
 
 /** What this browser stores of all spaces, and how safely. */
 export interface StorageReading {
@@ -16,10 +17,15 @@ export interface EncryptedCopy {
   readonly file: Blob;
   /** How many changes this device could not read. Above 0, the file is incomplete. */
   readonly missing: number;
+  /** The names of the attached files that a backup lacks. */
+  readonly lacking?: readonly string[];
 }
 
+/** Asked before a backup is written that would lack these attached files. False gives it up. */
+export type MayLack = (names: readonly string[]) => Promise<boolean>;
+
 /** The result of importing a backup. docs/protocols/backup.md explains the reasons. */
-export type ImportResult =
+export type ImportResult = { readonly files?: RestoredFiles } & (
   | { readonly ok: true; readonly added: number }
   | {
       readonly ok: false;
@@ -32,7 +38,8 @@ export type ImportResult =
         | 'form'
         | 'incomplete';
       readonly added: number;
-    };
+    }
+);
 
 /**
  * The outcome for a backup of another space: the tab goes there with it, or `text` has no link of a space, or
@@ -66,12 +73,12 @@ export interface StorageSession {
   protect(): Promise<boolean>;
   /** The browser has lost this device's copy of the space since the last visit. */
   readonly wasCleared: boolean;
-  /** Everything that this device has of the space, encrypted with the space's key. */
-  wholeSpace(progress?: OnProgress): Promise<EncryptedCopy>;
-  /** The part of it that `device` is not known to have. */
+  /** The space with its attached files and its store, encrypted. Undefined if `mayLack` gives it up. */
+  wholeSpace(progress?: OnProgress, mayLack?: MayLack): Promise<EncryptedCopy | undefined>;
+  /** The changes that `device` is not known to have. */
   changesFor(device: DeviceId, progress?: OnProgress): Promise<EncryptedCopy>;
   /** Merges what a file holds; nothing is ever overwritten. */
-  importFile(file: Blob): Promise<ImportResult>;
+  importFile(file: Blob, progress?: OnProgress): Promise<ImportResult>;
   /** Opens the space of a backup, whose link is in `text`, and imports the file there. */
   carry(file: Blob, text: string): Promise<CarriedFile>;
   /** Imports the file that was carried here; undefined: none was. */

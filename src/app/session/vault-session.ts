@@ -2,6 +2,7 @@
  * The UI's interface to a space's vault: a computer that stores encrypted backups and cannot read them
  * (services/vault). Its **keep link** finds the vault, and opens no space.
  */
+import type { AttachedInVault } from '../../space/vault/attachments.ts';
 import type { Fetched } from '../../space/vault/fetch.ts';
 import type { KeeperStopped } from '../../space/vault/keeper.ts';
 import type { VisitFault } from '../../space/vault/visit.ts';
@@ -23,6 +24,8 @@ export interface VaultReading {
   /** When its newest file came, in milliseconds since 1970. */
   readonly newestMs: number | undefined;
   readonly isDamaged: boolean;
+  /** The attached files that it lacks. */
+  readonly lacks?: AttachedInVault['lacks'] | undefined;
 }
 
 export interface VaultView {

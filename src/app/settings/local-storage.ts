@@ -7,6 +7,7 @@ import type {
   StorageReading,
   StorageSession,
   ImportResult,
+  MayLack,
   OnProgress,
 } from '../session/storage-session.ts';
 import { isFileCarried } from '../export/carried-key.ts';
@@ -37,14 +38,14 @@ export class LocalStorage extends EvictionGuard implements StorageSession {
     return this.#files().replica.history;
   }
 
-  async wholeSpace(progress?: OnProgress): Promise<EncryptedCopy> {
-    return (await spaceFiles()).toBackup(this.#files(), progress);
+  async wholeSpace(progress?: OnProgress, mayLack?: MayLack): Promise<EncryptedCopy | undefined> {
+    return (await spaceFiles()).toBackup(this.#files, progress, mayLack);
   }
   async changesFor(device: DeviceId, progress?: OnProgress): Promise<EncryptedCopy> {
     return (await spaceFiles()).toFileFor(this.#files(), device, progress);
   }
-  async importFile(file: Blob): Promise<ImportResult> {
-    return (await spaceFiles()).importFile(this.#files, file);
+  async importFile(file: Blob, progress?: OnProgress): Promise<ImportResult> {
+    return (await spaceFiles()).importFile(this.#files, file, undefined, progress);
   }
 
   async carry(file: Blob, text: string): Promise<CarriedFile> {

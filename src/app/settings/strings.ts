@@ -1,4 +1,5 @@
 /** UI strings for Settings. */
+import { fileNamesOf, restoredFilesSentences } from '../attachments/backup-strings.ts';
 import type { ImportResult } from '../session/storage-session.ts';
 import { bytesOf } from '../../ui/format.ts';
 import { boldWarning } from '../../ui/bold.ts';
@@ -161,6 +162,17 @@ export const storageStrings = {
   compacted: t('settings.storage.compacted', 'Compacted. The other devices follow when they next sync.'),
   backUp: t('settings.storage.backUp', 'Back up this space'),
   writing: t('settings.storage.writing', 'Writing the file… Keep this open.'),
+  reading: t('settings.storage.reading', 'Reading the file… Keep this open.'),
+  mayLack: (names: readonly string[]) => ({
+    title: t('settings.storage.mayLack.title', 'Back up without some files?'),
+    text: t(
+      'settings.storage.mayLack.text',
+      'This device can’t get {names} right now. For a complete backup, try again while a device that has them is online.',
+      { names: fileNamesOf(names) },
+    ),
+    no: t('settings.storage.mayLack.no', 'Cancel'),
+    yes: t('settings.storage.mayLack.yes', 'Back up the rest'),
+  }),
   restore: t('settings.storage.restore', 'Restore from a file'),
   savedAs: (name: string, bytes: number): string =>
     t('settings.storage.savedAs', 'Saved as {name}, {bytes}.', { name, bytes: bytesOf(bytes) }),
@@ -210,7 +222,7 @@ export const storageStrings = {
     t('settings.storage.restoredOne', '“{title}” is back in the list.', { title }),
   aboutBackup: t(
     'settings.storage.aboutBackup',
-    'A backup has every change of this space, but not its attached files: Export saves those. It can be opened only with a member’s recovery code or the link of the space, so keep the link with it. Restoring adds what’s missing and replaces nothing.',
+    'A backup has every change of this space, its attached files and its bookings. It can be opened only with a member’s recovery code or the link of the space, so keep the link with it. Restoring adds what’s missing and replaces nothing.',
   ),
   sevenDays: t(
     'settings.storage.sevenDays',
@@ -233,6 +245,12 @@ export const storageStrings = {
 
 /** The result of importing a file. */
 export function takenSentence(taken: ImportResult): string {
+  const files = restoredFilesSentences(taken.files);
+  const isAllSaid = files.length > 0 && taken.ok && taken.added === 0;
+  return (isAllSaid ? files : [changesSentence(taken), ...files]).join(' ');
+}
+
+function changesSentence(taken: ImportResult): string {
   const added =
     taken.added === 0
       ? t('settings.taken.added.nothingWasAdded', 'Nothing was added.')

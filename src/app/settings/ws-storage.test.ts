@@ -12,7 +12,7 @@ import './ws-storage.ts';
 let element: WsStorage;
 
 const ownBackup = async (): Promise<File> =>
-  new File([(await element.session!.storage.wholeSpace()).file], 'backup.peerloom');
+  new File([(await element.session!.storage.wholeSpace())!.file], 'backup.peerloom');
 
 beforeEach(async () => {
   element = document.createElement('ws-storage');

@@ -17,6 +17,7 @@ import {
   type OnProgress,
   isWorthOffering,
 } from '../session/storage-session.ts';
+import { ask } from '../../ui/ask.ts';
 import { base } from '../../ui/base.styles.ts';
 import { nameOf } from '../../ui/names.ts';
 import { lostSentences } from '../status/notice-strings.ts';
@@ -37,8 +38,8 @@ export class WsStorage extends LitElement {
   @state() private reading: StorageReading | undefined;
   @state() private message: TemplateResult | string = '';
   @state() private busy = false;
-  /** How much of a file is written, from 0 to 1. */
-  @state() private progress: number | undefined;
+  /** How much of a file is written or read, from 0 to 1. */
+  @state() private progress: { readonly label: string; readonly share: number } | undefined;
   /** A backup was saved, and its link can be saved with it. */
   @state() private needsLink = false;
   /** A backup of another space, which opens with that space's link. */
@@ -72,15 +73,25 @@ export class WsStorage extends LitElement {
   }
 
   /** `needsLink`: the person who opens it may not have the space. */
-  #save(make: (progress: OnProgress) => Promise<EncryptedCopy>, nameOf: NameOf, needsLink = false): void {
+  #save(
+    make: (progress: OnProgress) => Promise<EncryptedCopy | undefined>,
+    nameOf: NameOf,
+    needsLink = false,
+  ): void {
     const { session } = this;
     if (session === undefined) return;
     this.foreign = undefined;
     this.needsLink = false;
     void this.#do(async () => {
-      const { file, missing } = await make(share => (this.progress = share));
+      const copy = await make(share => (this.progress = { label: storageStrings.writing, share }));
+      if (copy === undefined) return '';
+      const { file, missing, lacking = [] } = copy;
       // Under another name, it cannot replace a whole backup of the same day.
-      const name = this.#fileName(session, nameOf, missing > 0 ? 'incomplete.peerloom' : 'peerloom');
+      const name = this.#fileName(
+        session,
+        nameOf,
+        missing + lacking.length > 0 ? 'incomplete.peerloom' : 'peerloom',
+      );
       saveFile(name, file);
       this.needsLink = needsLink;
       return missing > 0
@@ -111,10 +122,15 @@ export class WsStorage extends LitElement {
     this.needsLink = false;
     this.foreign = undefined;
     void this.#do(async () => {
-      const taken = await session.storage.importFile(file);
+      const taken = await session.storage.importFile(
+        file,
+        share => (this.progress = { label: storageStrings.reading, share }),
+      );
       if (!session.isReader && (taken.ok || taken.reason === 'incomplete'))
         this.deleted = restorableDocuments(session);
-      if (taken.ok && taken.added === 0 && this.deleted.length > 0) return storageStrings.nothingNew;
+      const { added = 0, failed = [] } = taken.files ?? {};
+      if (taken.ok && taken.added + added + failed.length === 0 && this.deleted.length > 0)
+        return storageStrings.nothingNew;
       if (taken.ok || taken.reason !== 'another-space') return takenSentence(taken);
       this.foreign = file;
       if (note === undefined) return takenSentence(taken);
@@ -232,7 +248,11 @@ export class WsStorage extends LitElement {
             type="button"
             ?disabled=${this.busy}
             @click=${() => {
-              this.#save(progress => session.storage.wholeSpace(progress), storageStrings.backupName, true);
+              this.#save(
+                progress => session.storage.wholeSpace(progress, names => ask(storageStrings.mayLack(names))),
+                storageStrings.backupName,
+                true,
+              );
             }}
           >
             ${storageStrings.backUp}${icons.download}
@@ -254,8 +274,8 @@ export class WsStorage extends LitElement {
           </label>
         </li>
       </ul>
-      ${this.progress === undefined ? nothing : html`<progress aria-label=${storageStrings.writing} value=${this.progress}></progress>`}
-      <p class="said" role="status">${this.progress === undefined ? this.message : storageStrings.writing}</p>
+      ${this.progress === undefined ? nothing : html`<progress aria-label=${this.progress.label} value=${this.progress.share}></progress>`}
+      <p class="said" role="status">${this.progress?.label ?? this.message}</p>
       ${this.#deleted(session)} ${this.#linkOf(session)}
       <p class="quiet">${storageStrings.aboutBackup}</p>
       <details>

@@ -10,7 +10,10 @@ import { decodeLinkFragment } from '../../base/space-keys.ts';
 import { countAhead } from '../../clocks/vector-clock.ts';
 import { browserPlatform } from '../../net/webrtc/platform.ts';
 import { serversInQuery } from '../../net/webrtc/server-addresses.ts';
+import { fileListIdOf, hasFiles } from '../../space/files/list-id.ts';
 import { UnreadableLog } from '../../space/reading/log-reader.ts';
+import { listedFiles } from '../../space/backup/attachments.ts';
+import { attachedIn, fetchAttached, type AttachedFiles } from '../../space/vault/attachments.ts';
 import { asVisitor, fetchFiles, type Fetched, type Whereabouts } from '../../space/vault/fetch.ts';
 import {
   bringUpToDate,
@@ -20,6 +23,7 @@ import {
   KeeperStopped,
   needsAccessFile,
   needsNewKey,
+  type Holdings,
   type StoredSpace,
 } from '../../space/vault/keeper.ts';
 import type { Network, Signer } from '../../space/vault/room.ts';
@@ -27,8 +31,8 @@ import { VisitFailed } from '../../space/vault/visit.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { Entry } from '../../services/vault/entry.ts';
 import { decodeKeepFragment, encodeKeepFragment } from '../../services/vault/link.ts';
-import type { Listing } from '../../services/vault/messages.ts';
 import { bytesIn, fileEveryMs, isDue } from '../../services/vault/plan.ts';
+import { filesIfAny } from '../attachments/entrance.ts';
 import { load } from '../chunks.ts';
 import { linkOf, pageServers } from '../session/page-servers.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -73,6 +77,8 @@ class LocalVault implements VaultSession {
   /** Ends the visits that are under way. */
   #leaving = new AbortController();
   #isVisiting = false;
+  /** When this tab has last put attached files, and whether some may still wait. */
+  #filesVisit = { sinceMs: -Infinity, mayLack: true };
   /** While visits fail: since when, and when to try again. */
   #failing: { readonly sinceMs: number; readonly againMs: number } | undefined;
 
@@ -98,6 +104,7 @@ class LocalVault implements VaultSession {
         return !this.#mayWrite();
       },
       take: encrypted => storage.importFile(new Blob([encrypted])),
+      attached: () => attachedOf(session),
       entry: {
         get: () => catalogue.document.root.get(entryKey),
         set: value => catalogue.transact(({ root }) => root.set(entryKey, value)),
@@ -174,7 +181,11 @@ class LocalVault implements VaultSession {
     const entry = this.#entry;
     if (entry === undefined || this.#notes.get().pending !== undefined) return;
     await this.#noted(async signal => {
-      const listing = await asVisitor(this.#network(), entry, signal, visit => visit.list());
+      const listing = await asVisitor(this.#network(), entry, signal, async visit => {
+        const chain = await visit.list();
+        const own = await attachedOf(this.#session);
+        return own === undefined ? chain : { ...chain, attached: await attachedIn(visit, chain, own) };
+      });
       const { receipt } = this.#notes.get();
       const isLost = receipt?.names.some(
         name => !listing.files.some(file => file.name === name && !file.isDamaged),
@@ -202,9 +213,11 @@ class LocalVault implements VaultSession {
     let taking: Promise<unknown> | undefined;
     const take: StoredSpace['take'] = encrypted => (taking = this.#space.take(encrypted));
     const outcome = await this.#tried(signal =>
-      asVisitor(this.#network(found.servers), found.vault, signal, async visit =>
-        fetchFiles(visit, (await visit.list()).files, take),
-      ),
+      asVisitor(this.#network(found.servers), found.vault, signal, async visit => {
+        const fetched = await fetchFiles(visit, (await visit.list()).files, take);
+        const own = await attachedOf(this.#session);
+        return own === undefined ? fetched : { ...fetched, files: await fetchAttached(visit, own) };
+      }),
     );
     // An access file ends the visit, and gives this device the key of the other files.
     await taking?.catch(() => undefined);
@@ -226,8 +239,18 @@ class LocalVault implements VaultSession {
     const own = holdingOf(this.#space);
     const isRekeying = this.#entry?.mark !== own.mark || this.#entry.former.length > 0;
     return (
-      keeper === 'pending' || isRekeying || needsAccessFile(this.#space) || isDue(receipt, own, Date.now())
+      keeper === 'pending' ||
+      isRekeying ||
+      needsAccessFile(this.#space) ||
+      isDue(receipt, own, Date.now()) ||
+      this.#areFilesDue
     );
+  }
+  /** An upload that was cut, or a file that has arrived since, leaves the log as it is. */
+  get #areFilesDue(): boolean {
+    const { sinceMs, mayLack } = this.#filesVisit;
+    if (!mayLack || performance.now() - sinceMs < fileEveryMs) return false;
+    return hasFiles(this.#session.valuesOf(fileListIdOf(this.#session.spaceId)).document);
   }
   /** A tab that is about to open the space again has the keys from before a rotation. */
   #mayWrite(): boolean {
@@ -240,6 +263,12 @@ class LocalVault implements VaultSession {
     const { signal } = this.#leaving;
     const outcome = await this.#noted(signal => bringUpToDate(this.#space, this.#network(), signal));
     await this.#checking;
+    if (outcome.ok)
+      this.#filesVisit = {
+        sinceMs: performance.now(),
+        mayLack: (this.#reading?.lacks?.waiting.length ?? 0) > 0,
+      };
+    else this.#filesVisit = { sinceMs: -Infinity, mayLack: true };
     if (outcome.ok || signal.aborted) this.#failing = undefined;
     else {
       // The longer it has failed, the less often it is tried. A refusal costs an encrypted file each time.
@@ -253,7 +282,7 @@ class LocalVault implements VaultSession {
   }
 
   /** Shows what a visit to the space's own vault has found. */
-  async #noted(visit: (signal: AbortSignal) => Promise<Listing | undefined>): Promise<VaultOutcome<object>> {
+  async #noted(visit: (signal: AbortSignal) => Promise<Holdings | undefined>): Promise<VaultOutcome<object>> {
     const { signal } = this.#leaving;
     const outcome = await this.#tried(async signal => ({ listing: await visit(signal) }));
     if (signal.aborted) return outcome;
@@ -308,10 +337,31 @@ class LocalVault implements VaultSession {
   }
 }
 
-function readingOf({ files, bytesMax }: Listing): VaultReading {
+async function attachedOf(session: Session): Promise<AttachedFiles | undefined> {
+  const running = await (await filesIfAny(session))?.driver.start();
+  if (running === undefined) return undefined;
+  const { node, store } = running;
+  return {
+    spaceId: session.spaceId,
+    files: listedFiles(session.runtime).filter(({ deletedMs }) => deletedMs === undefined),
+    copies: node.copies,
+    freeBytes: () => store.freeBytes(),
+    fetch: ({ id, size }) => {
+      const isDeclined = node.copies.records.get(id)?.state === 'declined';
+      if (!isDeclined && size <= node.roomBytes()) node.fetch(id, size, () => undefined);
+    },
+  };
+}
+
+function readingOf({ files, bytesMax, attached }: Holdings): VaultReading {
   const newest = files.at(-1);
   return {
-    ...{ files: files.length, bytes: bytesIn(files), bytesMax },
+    ...{
+      files: files.length,
+      bytes: bytesIn(files) + (attached?.bytes ?? 0),
+      bytesMax,
+      lacks: attached?.lacks,
+    },
     newestMs: newest && Date.now() - newest.ageMs,
     isDamaged: files.some(({ isDamaged }) => isDamaged),
   };

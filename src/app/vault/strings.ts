@@ -2,13 +2,14 @@
 import type { Fetched } from '../../space/vault/fetch.ts';
 import { bytesOf, duration } from '../../ui/format.ts';
 import type { VaultFault, VaultOutcome, VaultReading } from '../session/vault-session.ts';
+import { fileNamesOf, restoredFilesSentences } from '../attachments/backup-strings.ts';
 import { bold, boldWarning } from '../../ui/bold.ts';
 import { rich, t } from '../../ui/messages.ts';
 
 export const strings = {
   about: t(
     'vault.about',
-    'A vault keeps an encrypted backup of this space on a computer that can’t read it, such as a neighbour’s. If all your devices are lost, the space comes back from there. It doesn’t hold attached files.',
+    'A vault keeps an encrypted backup of this space on a computer that can’t read it, such as a neighbour’s. If all your devices are lost, the space comes back from there.',
   ),
   limits: t(
     'vault.limits',
@@ -127,6 +128,23 @@ export function readingSentence({ files, bytes, bytesMax, newestMs }: VaultReadi
   );
 }
 
+/** About the attached files that the vault lacks; empty if it has all. */
+export function lacksSentences(reading: VaultReading | undefined): string[] {
+  const { waiting = [], 'no-room': noRoom = [], outdated = [] } = reading?.lacks ?? {};
+  return [
+    waiting.length > 0 &&
+      t('vault.lacks.waiting', 'Not there yet: {names}.', { names: fileNamesOf(waiting) }),
+    noRoom.length > 0 &&
+      t(
+        'vault.lacks.noRoom',
+        'It has no room for {names}. Ask the person who runs it to raise --vault-max.',
+        { names: fileNamesOf(noRoom) },
+      ),
+    outdated.length > 0 &&
+      t('vault.lacks.outdated', 'It needs an update to hold attached files. Tell the person who runs it.'),
+  ].filter(sentence => sentence !== false);
+}
+
 const strange = t('vault.strange', 'The vault answered in a way that this version doesn’t understand.');
 
 export const faultStrings: Readonly<Record<VaultFault, string>> = {
@@ -170,7 +188,12 @@ export const faultStrings: Readonly<Record<VaultFault, string>> = {
 
 export function fetchedSentence(fetched: VaultOutcome<Fetched>): string {
   if (!fetched.ok) return faultStrings[fetched.reason];
-  const { added, refused, ageMs = 0 } = fetched;
+  const files = restoredFilesSentences(fetched.files);
+  const isAllSaid = files.length > 0 && fetched.refused === undefined && fetched.added === 0;
+  return (isAllSaid ? files : [changesSentence(fetched), ...files]).join(' ');
+}
+
+function changesSentence({ added, refused, ageMs = 0 }: Fetched): string {
   const got =
     added === 0
       ? t('vault.fetched.got.nothingWasAdded', 'Nothing was added.')

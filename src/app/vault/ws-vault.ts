@@ -9,7 +9,7 @@ import type { DocumentsSession, ReplicaSession, SpaceSession } from '../session/
 import { base } from '../../ui/base.styles.ts';
 import type { VaultSession, VaultView } from '../session/vault-session.ts';
 import { styles } from './vault.styles.ts';
-import { faultStrings, fetchedSentence, readingSentence, strings } from './strings.ts';
+import { faultStrings, fetchedSentence, lacksSentences, readingSentence, strings } from './strings.ts';
 import './ws-vault-fetch.ts';
 
 /** How often "3 min ago" is written again. */
@@ -158,6 +158,7 @@ export class WsVault extends LitElement {
     view: VaultView,
   ): TemplateResult {
     const { keeper, reading, fault, behind } = view;
+    const lacks = lacksSentences(reading);
     const state = [
       reading === undefined
         ? fault === undefined
@@ -165,16 +166,14 @@ export class WsVault extends LitElement {
           : ''
         : readingSentence(reading, Date.now()),
       reading?.isDamaged === true ? strings.damaged : '',
-      behind === undefined ? '' : strings.behind(behind),
+      behind === undefined || (behind === 0 && lacks.length > 0) ? '' : strings.behind(behind),
+      ...lacks,
     ];
     const advice = view.awaitsKey ? strings.awaitsKey : view.hasNewLinks ? strings.changed : strings.keepBoth;
     const update = async (): Promise<string> => {
       const outcome = await vault.bringUpToDate();
-      return outcome.ok
-        ? strings.updated
-        : outcome.reason === vault.view()?.fault
-          ? ''
-          : faultStrings[outcome.reason];
+      if (outcome.ok) return lacksSentences(vault.view()?.reading).length > 0 ? '' : strings.updated;
+      return outcome.reason === vault.view()?.fault ? '' : faultStrings[outcome.reason];
     };
     return html`<p class="state">${state.join(' ')}</p>
       <p class="waiting" role="status">${fault === undefined ? nothing : faultStrings[fault]}</p>

@@ -68,7 +68,11 @@ export class Epochs {
     if (this.#local.memberState !== undefined) return { reason: 'not-needed' };
     if (this.#isBusy) return { reason: 'under-way' };
     const isLate = this.#context.config.foundsLate === true;
-    this.#startEmpty([], 0, isLate ? { storeSinceMs: this.#sinceNow } : { grants: this.#mandates.ownGrants });
+    this.#startWith(
+      new Machine(),
+      0,
+      isLate ? { storeSinceMs: this.#sinceNow } : { grants: this.#mandates.ownGrants },
+    );
     return undefined;
   }
   get #sinceNow(): number {
@@ -89,29 +93,27 @@ export class Epochs {
     return isNeeded ? this.#unlessAdmin : { reason: 'not-needed' };
   }
   /**
-   * Starts an epoch above `epochBefore` and every known one, whose only state is `decisions`.
-   * Returns the refusal, or undefined once started.
+   * Starts an epoch above `epochBefore` and every known one, whose only state is `decisions`, and the program's
+   * keys in `store`. Returns the refusal, or undefined once started.
    */
-  restore(decisions: Iterable<Decision>, epochBefore: number): RecoveryRefusal | undefined {
+  restore(decisions: Iterable<Decision>, epochBefore: number, store?: Machine): RecoveryRefusal | undefined {
     const refusal = this.restorable();
-    if (refusal === undefined)
-      this.#startEmpty(decisions, Math.max(1, epochBefore), {
-        grants: this.#mandates.ownGrants,
-        storeSinceMs: this.#sinceNow,
-      });
-    return refusal;
+    if (refusal !== undefined) return refusal;
+    const first = Machine.inheriting(decisions);
+    if (store !== undefined) first.takeStoreOf(store, isProgramKey);
+    this.#startWith(first, Math.max(1, epochBefore), {
+      grants: this.#mandates.ownGrants,
+      storeSinceMs: this.#sinceNow,
+    });
+    return undefined;
   }
-  #startEmpty(
-    decisions: Iterable<Decision>,
-    epochBefore: number,
-    rest: Omit<UnsignedEpochRecord, 'record'>,
-  ): void {
+  #startWith(first: Machine, epochBefore: number, rest: Omit<UnsignedEpochRecord, 'record'>): void {
     const memberState = this.#local.memberState;
     const nonce = memberState === undefined ? this.#local.firstNonce : this.#local.newNonce();
     const before = Math.max(epochBefore, memberState?.epochRecord.record.epoch ?? 0);
     const member = memberIdOf(this.#host.crypto, this.#host.deviceKey, nonce);
     const signer = toHex(this.#host.deviceKey);
-    const log = foundingLog([member], Machine.inheriting(decisions));
+    const log = foundingLog([member], first);
     const { term: lastTerm, index: lastIndex } = log.compacted;
     const record = { epoch: before + 1, before, signer, member, lastTerm, lastIndex, term: lastTerm + 1 };
     this.signing.sign({ ...rest, record }, epochRecord => {

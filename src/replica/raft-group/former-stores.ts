@@ -8,9 +8,10 @@
 import { assert } from '../../base/assert.ts';
 import { Machine } from '../../consensus/machine/machine.ts';
 import type { Driver } from '../../consensus/raft/driver.ts';
+import { replay } from '../../consensus/voters/epoch.ts';
 import type { LocalMember } from './local-member.ts';
 import { hasCommits, lostWrites, nextReport, type LostWrite } from './lost-writes.ts';
-import type { FormerStore } from './rows.ts';
+import type { FormerStore, MemberState } from './rows.ts';
 
 /** The last leader has all commits. An epoch record is resent every 2 s, so its record comes before another's turn. */
 const carryOverAfterMs = { leader: 500, other: 5000 };
@@ -22,6 +23,12 @@ export function machineOf({ state }: FormerStore): Machine {
   assert(machine.ok, 'a former store was checked when it was read');
   return machine.value;
 }
+
+/** The member's state with all entries of its log, and then its former stores, the latest first. */
+export const machinesOf = ({ log, former }: MemberState): Machine[] => [
+  replay(log, Infinity),
+  ...former.map(machineOf).reverse(),
+];
 
 export class FormerStores {
   readonly #local: LocalMember;

@@ -180,8 +180,8 @@ export class RaftGroup {
   restorable(): RecoveryRefusal | undefined {
     return this.#epochs.restorable();
   }
-  restore(decisions: Iterable<Decision>, epochBefore: number): RecoveryRefusal | undefined {
-    return this.#epochs.restore(decisions, epochBefore);
+  restore(decisions: Iterable<Decision>, epochBefore: number, store?: Machine): RecoveryRefusal | undefined {
+    return this.#epochs.restore(decisions, epochBefore, store);
   }
   recoverable(): RecoveryRefusal | undefined {
     return this.#epochs.recoverable();

@@ -75,6 +75,8 @@ function keyOf(tabIndex: number, kind: number, index?: number): Uint8Array {
  */
 export const attendanceKeyOf = (tabIndex: number): Uint8Array => keyOf(tabIndex, kinds.attendance);
 export const inHandKeyOf = (tabIndex: number): Uint8Array => keyOf(tabIndex, kinds.inHand);
+/** The store from a backup, until a takeover. No tab has this index, so no member reads the row. */
+export const restoredStoreKey = keyOf(0x7fff, kinds.snapshot);
 const isMembers = (key: Uint8Array, tabIndex: number): boolean =>
   tabIndexOf(key) === tabIndex && key[2] !== kinds.attendance && key[2] !== kinds.inHand;
 

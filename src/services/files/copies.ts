@@ -11,9 +11,10 @@ import {
 } from '../../storage/file-store.ts';
 import { isWhole } from '../../storage/whole-copy.ts';
 import { hashIn } from './manifest.ts';
-import type { NodeContext } from './ports.ts';
+import type { FilePorts, NodeContext } from './ports.ts';
 
 type Answer<Value> = (value: Value) => void;
+type Context = Pick<NodeContext, 'layout'> & { readonly ports: Pick<FilePorts, 'hash' | 'read' | 'update'> };
 
 /** Remembers the latest few results of an asynchronous read, and joins reads of the same key. */
 export class ReadCache {
@@ -52,14 +53,14 @@ export type StoreOutcome = UpdateResult['type'] | 'corrupt';
 export class Copies {
   /** As of the last answer from the disk. */
   readonly records: Map<FileId, CopyRecord>;
-  readonly #context: NodeContext;
+  readonly #context: Context;
   readonly #changed: (id: FileId, before: CopyRecord | undefined, isOwn: boolean) => void;
   readonly #manifests = new ReadCache(8);
   readonly #verifying = new Map<FileId, Answer<boolean>[]>();
 
   /** `isOwn`: this tab made the change. */
   constructor(
-    context: NodeContext,
+    context: Context,
     records: readonly CopyRecord[],
     changed: (id: FileId, before: CopyRecord | undefined, isOwn: boolean) => void,
   ) {

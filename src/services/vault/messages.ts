@@ -4,7 +4,12 @@
  */
 import { assertNever } from '../../base/assert.ts';
 import { decode, Writer, type Decoded, type Reader } from '../../base/codec.ts';
-import { vaultFileBytesMax, vaultFilesMax, vaultPieceBytesMax } from '../../base/limits.ts';
+import {
+  vaultFileBytesMax,
+  vaultFilesMax,
+  vaultPieceBytesMax,
+  vaultSegmentsListedMax,
+} from '../../base/limits.ts';
 import { keyBytes } from './link.ts';
 
 const version = 1;
@@ -16,7 +21,11 @@ export interface VaultFile {
   /** A whole space. Any other file holds what came since the file before it. */
   readonly isWhole: boolean;
   readonly bytes: number;
+  /** Only a segment of an attached file has one. It belongs to no chain, and devices find it by this keyed hash. */
+  readonly label?: string;
 }
+
+export type Segment = Required<VaultFile>;
 
 export interface ListedFile extends VaultFile {
   /** Since the vault stored it, by the vault's clock. */
@@ -39,7 +48,10 @@ export type Request =
   | { readonly type: 'put'; readonly file: VaultFile; readonly offset: number; readonly piece: Uint8Array }
   /** Drops every file that is older than this whole one. */
   | { readonly type: 'drop'; readonly before: string }
-  | { readonly type: 'rekey'; readonly key: Uint8Array };
+  | { readonly type: 'rekey'; readonly key: Uint8Array }
+  /** The intact segments in the order of their labels, after skipping some. An empty answer is the end. */
+  | { readonly type: 'list-segments'; readonly skip: number }
+  | { readonly type: 'drop-segment'; readonly label: string };
 
 /** The index of each is its code. */
 const refusals = [
@@ -60,11 +72,26 @@ export type Refusal = (typeof refusals)[number];
 
 export type Answer =
   | ({ readonly type: 'listing' } & Listing)
+  | { readonly type: 'segments'; readonly segments: readonly Segment[] }
   | { readonly type: 'piece'; readonly piece: Uint8Array }
   | { readonly type: 'done' }
   | { readonly type: 'refused'; readonly reason: Refusal };
 
-const codes = { list: 1, get: 2, put: 3, drop: 4, rekey: 5, listing: 6, piece: 7, done: 8, refused: 9 };
+const codes = {
+  list: 1,
+  get: 2,
+  put: 3,
+  drop: 4,
+  rekey: 5,
+  listing: 6,
+  piece: 7,
+  done: 8,
+  refused: 9,
+  'list-segments': 10,
+  'drop-segment': 11,
+  segments: 12,
+};
+const kinds = { part: 0, whole: 1, segment: 2 };
 
 export function encodeMessage(message: Request | Answer): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(version).byte(codes[message.type]);
@@ -83,6 +110,16 @@ export function encodeMessage(message: Request | Answer): Uint8Array<ArrayBuffer
       break;
     case 'rekey':
       writer.bytes(message.key);
+      break;
+    case 'list-segments':
+      writer.varUint(message.skip);
+      break;
+    case 'drop-segment':
+      writer.id(message.label);
+      break;
+    case 'segments':
+      writer.varUint(message.segments.length);
+      for (const segment of message.segments) writeFile(writer, segment);
       break;
     case 'listing':
       writer.varUint(message.bytesMax).varUint(message.files.length);
@@ -120,6 +157,10 @@ export function decodeRequest(bytes: Uint8Array): Decoded<Request> {
         return { type: 'drop', before: reader.id(nameBytes) };
       case codes.rekey:
         return { type: 'rekey', key: reader.bytes(keyBytes).slice() };
+      case codes['list-segments']:
+        return { type: 'list-segments', skip: reader.varUint() };
+      case codes['drop-segment']:
+        return { type: 'drop-segment', label: reader.id(nameBytes) };
       default:
         return reader.fail('not a request');
     }
@@ -138,6 +179,13 @@ export function decodeAnswer(bytes: Uint8Array): Decoded<Answer> {
         }));
         return { type: 'listing', files, bytesMax };
       }
+      case codes.segments: {
+        const segments = Array.from({ length: reader.varUint(vaultSegmentsListedMax) }, () => {
+          const { label = reader.fail('not a segment'), ...file } = readFile(reader);
+          return { ...file, label };
+        });
+        return { type: 'segments', segments };
+      }
       case codes.piece:
         return { type: 'piece', piece: readPiece(reader) };
       case codes.done:
@@ -155,12 +203,18 @@ function readCode(reader: Reader): number {
   return reader.byte();
 }
 
-function writeFile(writer: Writer, { name, isWhole, bytes }: VaultFile): Writer {
-  return writer.id(name).byte(Number(isWhole)).varUint(bytes);
+function writeFile(writer: Writer, { name, isWhole, bytes, label }: VaultFile): Writer {
+  if (label !== undefined) return writer.id(name).byte(kinds.segment).varUint(bytes).id(label);
+  return writer
+    .id(name)
+    .byte(isWhole ? kinds.whole : kinds.part)
+    .varUint(bytes);
 }
 function readFile(reader: Reader): VaultFile {
   const name = reader.id(nameBytes);
-  return { name, isWhole: reader.varUint(1) === 1, bytes: reader.varUint(vaultFileBytesMax) };
+  const kind = reader.varUint(kinds.segment);
+  const file = { name, isWhole: kind === kinds.whole, bytes: reader.varUint(vaultFileBytesMax) };
+  return kind === kinds.segment ? { ...file, label: reader.id(nameBytes) } : file;
 }
 
 /** Never empty, so every piece brings a file nearer to its end. */

@@ -91,3 +91,7 @@ export function dropBefore(files: readonly ListedFile[]): string | undefined {
 export function bytesIn(files: readonly VaultFile[]): number {
   return files.reduce((sum, { bytes }) => sum + bytes, 0);
 }
+
+/** What is left for attached files. The chain comes first, and needs room to be replaced once (VAULT17). */
+export const roomForSegments = ({ files, bytesMax }: Listing, segments: readonly VaultFile[]): number =>
+  bytesMax - 2 * bytesIn(files) - bytesIn(segments);

@@ -5,6 +5,7 @@
  */
 import { equalBytes, utf8 } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
+import { innerFileOf } from '../../sync/backup.ts';
 
 const magics = { locks: utf8('PLLOCKS'), pointers: utf8('PLCODES') };
 const version = 1;
@@ -18,13 +19,13 @@ export interface BackupWithAccess {
 export const encodeBackupWithAccess = (file: BackupWithAccess) => join(magics.locks, file);
 /** Anything else is returned as a backup without access lists, for its own decoder to judge. */
 export const decodeBackupWithAccess = (bytes: Uint8Array): BackupWithAccess =>
-  split(magics.locks, split(magics.pointers, bytes).backup);
+  split(magics.locks, split(magics.pointers, innerFileOf(bytes)).backup);
 
 /** What goes before a backup so that these codes open it. */
 export const encodePointers = (pointers: readonly Uint8Array[]) =>
   join(magics.pointers, { accessFiles: pointers, backup: new Uint8Array() });
 export const pointersIn = (file: Uint8Array): readonly Uint8Array[] =>
-  split(magics.pointers, file).accessFiles;
+  split(magics.pointers, innerFileOf(file)).accessFiles;
 
 function join(magic: Uint8Array, { accessFiles, backup }: BackupWithAccess): Uint8Array<ArrayBuffer> {
   const writer = new Writer().bytes(magic).byte(version).varUint(accessFiles.length);

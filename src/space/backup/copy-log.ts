@@ -44,6 +44,7 @@ export async function encryptLog(
   source: LogSource,
   since: ReadonlyVectorClock,
   progress?: (share: number) => void,
+  extras?: Uint8Array,
 ) {
   const parts: Blob[] = [];
   let count = 0;
@@ -54,6 +55,7 @@ export async function encryptLog(
     hasPacks ||= items.some(isPack);
     progress?.(share);
   });
+  if (extras !== undefined) parts.push(new Blob([encodeBackupItems([extras])]));
   const plain = new Blob([encodeBackupHead(head, count), ...parts]);
   return {
     file: await encryptBlob(nobleCrypto, source.keys.storage, plain, hasPacks),

@@ -14,8 +14,9 @@
 import { open, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { basename, dirname, join } from 'node:path';
+import { equalBytes } from '../../base/bytes.ts';
 import { nonceBytes } from '../../replica/raft-group/epoch-record.ts';
-import { renewMemberState } from '../../replica/raft-group/rows.ts';
+import { renewMemberState, restoredStoreKey } from '../../replica/raft-group/rows.ts';
 import type { StoredSpace } from '../../storage/store.ts';
 import { unlessMissing, writeDurably } from './durable-files.ts';
 import type { LevelStore } from './level-store.ts';
@@ -77,7 +78,8 @@ export async function loadOwn(
   const isCopy = found === 'copy' && !moved;
   let stored = await store.resume();
   // If there is no member yet, there is none to copy.
-  const isOriginal = found === 'original' || isCopy || stored.agreement.length === 0;
+  const isOriginal =
+    found === 'original' || isCopy || stored.agreement.every(({ key }) => equalBytes(key, restoredStoreKey));
   const nonce = crypto.getRandomValues(new Uint8Array(nonceBytes));
   const renewal = isCopy ? renewMemberState(stored, tabIndex, nonce) : undefined;
   if (renewal !== undefined) {

@@ -22,6 +22,7 @@ import { DecisionService } from './decisions.ts';
 import { Jobs } from '../runtime/jobs.ts';
 import { PrimaryTabChooser, type TabInTheWay } from './primary-tab.ts';
 import type { MemberFence } from './member-fence.ts';
+import { dropRestoredStoreIfLive } from './restored-store.ts';
 
 declare global {
   /** Tests wait less long for voters (e2e/bookings/group-tuning.ts). */
@@ -119,6 +120,7 @@ export class RaftGroupService implements Service {
       this.#subscribers.notify();
       const [{ disk }, { group }] = [this.#runtime.platform, this.#runtime.replica];
       if (disk.restoreMark?.isSet === true && group?.view().decides === true) disk.restoreMark.clear();
+      dropRestoredStoreIfLive(this.#runtime);
       if (this.#isFounded || (group?.view().state ?? 'none') === 'none') return;
       this.#isFounded = true;
       disk.markFounded();

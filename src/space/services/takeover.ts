@@ -10,6 +10,7 @@ import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { signOffer } from './admin-offer.ts';
 import type { BookingService } from './bookings.ts';
 import type { RaftGroupService } from './raft-group.ts';
+import { inheritanceOf, rereadRestoredStore } from './restored-store.ts';
 
 /**
  * How long a device listens first. Epoch records are sent every 2 s, and a renewal after a key rotation takes
@@ -68,7 +69,7 @@ export class Takeover implements Service {
     return areRemoved ?? (!this.#hasState && this.#isAwaited());
   }
 
-  /** The record is the last resort: it holds only bookings. */
+  /** The record is the last resort: it holds only bookings, and only a backup adds the store. */
   get #startsFromRecord(): boolean {
     const statuses = this.#runtime.replica.group?.view().statuses.values() ?? [];
     return this.isRestored || (!this.#hasState && ![...statuses].some(({ commitIndex }) => commitIndex > 0));
@@ -86,18 +87,19 @@ export class Takeover implements Service {
   /** A restored device first makes itself an admin. */
   async takeOver(): Promise<RecoveryRefusal | undefined> {
     await this.#runtime.locks.load();
+    if (this.isRestored) await rereadRestoredStore(this.#runtime);
     if (this.#refusal?.reason === 'not-admin' && this.isRestored) await signOffer(this.#runtime);
     return this.recover();
   }
   /** For an admin. */
   recover(): RecoveryRefusal | undefined {
     let refusal = { reason: 'under-way' } as RecoveryRefusal | undefined;
-    const { decisions, epochBefore } = this.#group.decisions.record.inheritance();
+    const { decisions, epochBefore, store } = inheritanceOf(this.#runtime, this.#group.decisions.record);
     // A ticket without a booking request was held by a lost device, and is free again.
     const requested = new Set(this.#bookings.submitter?.requests().map(({ name }) => name));
     const inherited = decisions.filter(({ wish: requestId }) => requested.has(requestId));
     this.#runtime.driver.withRaftGroup(group => {
-      refusal = this.#startsFromRecord ? group.restore(inherited, epochBefore) : group.recover();
+      refusal = this.#startsFromRecord ? group.restore(inherited, epochBefore, store) : group.recover();
     });
     if (refusal === undefined) this.#group.confirmers.replaceChosenPerson();
     return refusal;

@@ -2,6 +2,7 @@
 import type { RecoveryRefusal } from '../../replica/raft-group/view.ts';
 import { failed, succeeded, type Cancel, type Done } from '../../replica/store/outcome.ts';
 import { signOffer } from '../services/admin-offer.ts';
+import { inheritanceOf } from '../services/restored-store.ts';
 import type { StoreConnection } from './connection.ts';
 
 /** Whether this device has taken over deciding, or why not. */
@@ -57,8 +58,8 @@ function attempt(connection: StoreConnection, done: Done<TakeOverResult>): Cance
       const isRestored = runtime.platform.disk.restoreMark?.isSet === true && view.applied === 0;
       if (view.state !== 'none' && !isRestored) return group.recover();
       // Bookings that the app has confirmed under a lost Raft group stay confirmed.
-      const { decisions, epochBefore } = connection.group.decisions.record.inheritance();
-      return group.restore(decisions, epochBefore);
+      const { decisions, epochBefore, store } = inheritanceOf(runtime, connection.group.decisions.record);
+      return group.restore(decisions, epochBefore, store);
     });
     if (refusal === undefined) {
       begunFrom = { epochId };

@@ -3,6 +3,7 @@
  * with its key can.
  */
 import type { ReplicaId } from '../../base/ids.ts';
+import type { RestoredFiles } from '../backup/attachments.ts';
 import type { IngestResult } from '../backup/ingest-backup.ts';
 import type { ListedFile } from '../../services/vault/messages.ts';
 import { chainsOf } from '../../services/vault/plan.ts';
@@ -19,6 +20,7 @@ export interface Fetched {
   readonly refused: Extract<IngestResult, { ok: false }>['reason'] | 'empty' | undefined;
   /** The age of the newest file that was ingested. */
   readonly ageMs: number | undefined;
+  readonly files?: RestoredFiles;
 }
 
 /** How to reach a vault: from a vault link (a "keep link"), or from a space's entry. */

@@ -24,6 +24,13 @@ import { keyBytes } from '../../services/vault/link.ts';
 import type { Listing } from '../../services/vault/messages.ts';
 import { dropBefore, planOf, receiptAfter, type Holding, type Receipt } from '../../services/vault/plan.ts';
 import { LogReader, UnreadableLog } from '../reading/log-reader.ts';
+import {
+  attachedIn,
+  makeRoom,
+  putAttached,
+  type AttachedFiles,
+  type AttachedInVault,
+} from './attachments.ts';
 import { fetchFiles, type Ingest } from './fetch.ts';
 import type { Network, Signer } from './room.ts';
 import { Visit, VisitFailed } from './visit.ts';
@@ -50,12 +57,18 @@ export interface StoredSpace {
   readonly replica: Replica;
   readonly driver: Watched;
   readonly take: Ingest;
+  /** Undefined in a space that has never had an attached file. */
+  readonly attached?: () => Promise<AttachedFiles | undefined>;
   /** Whether another tab has given the device a new key since this one last checked (LOCK19). */
   readonly isKeyReplaced?: () => Promise<boolean>;
   /** The value `vault` in the root of the catalogue. */
   readonly entry: { get(): unknown; set(value: Uint8Array): void };
   /** `set` changes the fields that it is given. */
   readonly notes: { get(): Notes; set(changed: Notes): void };
+}
+
+export interface Holdings extends Listing {
+  readonly attached?: AttachedInVault;
 }
 
 /** `not-kept`: this device's disk refuses. `newer-version`: the vault has files that must stay. */
@@ -114,7 +127,7 @@ export async function bringUpToDate(
   space: StoredSpace,
   network: Network,
   signal: AbortSignal,
-): Promise<Listing | undefined> {
+): Promise<Holdings | undefined> {
   requireMoved(space.replica);
   const { device, notes } = space;
   const { mark } = holdingOf(space);
@@ -203,7 +216,15 @@ async function whenStored({ driver, replica }: StoredSpace): Promise<void> {
   if (!isBatched || !(await until(driver, isStored, signal))) throw new KeeperStopped('not-kept');
 }
 
-async function fill(space: StoredSpace, visit: Visit): Promise<Listing> {
+async function fill(space: StoredSpace, visit: Visit): Promise<Holdings> {
+  const listing = await fillChain(space, visit);
+  const own = await space.attached?.();
+  if (own === undefined) return listing;
+  await putAttached(visit, listing, own);
+  return { ...listing, attached: await attachedIn(visit, listing, own) };
+}
+
+async function fillChain(space: StoredSpace, visit: Visit): Promise<Listing> {
   // What was written a moment ago goes along. If this disk refuses it, the rest is needed all the more.
   await whenStored(space).catch(() => undefined);
   if (needsAccessFile(space)) await putAccessFile(space, visit);
@@ -257,6 +278,8 @@ async function put(
   if (encrypted.length > vaultFileBytesMax) throw new KeeperStopped('too-large');
   const name = toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', encrypted)));
   const file = { name, isWhole, bytes: encrypted.length };
+  const attached = await space.attached?.();
+  if (attached !== undefined) await makeRoom(visit, file.bytes, attached);
   if (await space.isKeyReplaced?.()) throw new KeeperStopped('not-kept');
   await visit.put(file, encrypted);
   space.notes.set({ receipt: receiptAfter(space.notes.get().receipt, file, own, Date.now()) });

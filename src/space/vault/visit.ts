@@ -2,7 +2,7 @@
 import { concatBytes } from '../../base/bytes.ts';
 import { deadlineMs, type Deadline } from '../../base/deadlines.ts';
 import type { ReplicaId } from '../../base/ids.ts';
-import { vaultPieceBytesMax } from '../../base/limits.ts';
+import { vaultPieceBytesMax, vaultSegmentsMax } from '../../base/limits.ts';
 import { protocolVersion } from '../../base/protocol-version.ts';
 import type { LinkId } from '../../net/transport.ts';
 import { longestRoundTripMs } from '../../net/webrtc/server-round-trips.ts';
@@ -13,6 +13,7 @@ import {
   type Listing,
   type Refusal,
   type Request,
+  type Segment,
   type VaultFile,
 } from '../../services/vault/messages.ts';
 import { mayBeVault, openRoom, type Network, type Room, type Signer } from './room.ts';
@@ -92,6 +93,22 @@ export class Visit {
     return this.#ask({ type: 'list' }, 'listing');
   }
 
+  /** Undefined if the vault is of a version that holds no attached files. */
+  async listSegments(): Promise<Segment[] | undefined> {
+    const all: Segment[] = [];
+    try {
+      while (all.length < vaultSegmentsMax) {
+        const { segments } = await this.#ask({ type: 'list-segments', skip: all.length }, 'segments');
+        if (segments.length === 0) break;
+        all.push(...segments);
+      }
+    } catch (error) {
+      if (error instanceof VisitFailed && error.reason === 'unknown') return undefined;
+      throw error;
+    }
+    return all;
+  }
+
   /** Memory grows with what comes, not with what the vault announces. */
   async get({ name, bytes }: VaultFile): Promise<Uint8Array<ArrayBuffer>> {
     const pieces: Uint8Array[] = [];
@@ -110,7 +127,8 @@ export class Visit {
       const answer = await this.#askOnce({ type: 'put', file, offset, piece }, 'done');
       if (answer !== 'rerouted') continue;
       // The vault abandons an upload with its link, unless that was the last piece.
-      const { files } = await this.list();
+      const files =
+        file.label === undefined ? (await this.list()).files : ((await this.listSegments()) ?? []);
       if (!files.some(({ name }) => name === file.name)) await this.put(file, encrypted);
       return;
     }
@@ -118,6 +136,9 @@ export class Visit {
 
   async drop(before: string): Promise<void> {
     await this.#ask({ type: 'drop', before }, 'done');
+  }
+  async dropSegment(label: string): Promise<void> {
+    await this.#ask({ type: 'drop-segment', label }, 'done');
   }
   async rekey(key: Uint8Array): Promise<void> {
     await this.#ask({ type: 'rekey', key }, 'done');

@@ -11,6 +11,8 @@ import { fragmentOf } from '../page/as-html.ts';
 import { ImageStore } from '../images/image-store.ts';
 import { sessionForEach } from '../testing/session.ts';
 import { literal, literalLines } from '../../workspace/export/literal.ts';
+import { boardAsMarkdown } from '../../workspace/export/board-export.ts';
+import type { Board } from '../../workspace/model/board.ts';
 import { cleanTitle } from '../../base/values.ts';
 
 const space = sessionForEach();
@@ -86,7 +88,25 @@ test('any title is that title in a heading, a list and a table, for every reader
   );
 });
 
-test('any note keeps its lines below its card', { tags: 'rest' }, () => {
+test('a card’s note means below its card what it means by itself', () => {
+  const notes = [
+    '**Urgent**[^1], see [the offer] and [this][the offer]\n\n- [x] Measure\n\t- twice\n\n[the offer]: https://example.org/a\n\n[^1]: One',
+    'See [the offer][][^1]\n\n[the offer]: https://example.org/b\n\n[^1]: Two\n\n```\nopen',
+  ];
+  const comments = [{ by: { name: 'Ana', colour: 1 }, wallMs: 0, text: '*not bold*' }];
+  const cards = notes.map(note => ({ title: 'Card', note, tags: [], people: [], comments, commentCount: 1 }));
+  const markdown = boardAsMarkdown('Board', { columns: [{ title: 'To do', cards }] } as unknown as Board);
+  for (const page of [ours(markdown), theirs(markdown)]) {
+    const links = [...page.querySelectorAll<HTMLAnchorElement>('a[href^=https]')];
+    expect(links.map(({ href }) => href.at(-1))).toEqual(['a', 'a', 'b']);
+    expect(read(page.querySelector('strong'))).toBe('Urgent');
+    expect(read(page.querySelector('li li li'))).toBe('twice');
+    expect(read(page.querySelector('pre'))).toBe('open');
+    expect(page.textContent.match(/One|Two|\*not bold\*/g)).toHaveLength(4);
+  }
+});
+
+test('any comment keeps its lines below its card', { tags: 'rest' }, () => {
   fc.assert(
     fc.property(fc.array(text, { minLength: 1, maxLength: 6 }), written => {
       const lines = written.map(line => cleanTitle(line));

@@ -1,6 +1,6 @@
 /**
- * The page's editor on a note: Markdown, links, checklists and carets, without comments or
- * pictures. It comes with the editor's chunk; until then the element shows its children.
+ * The page's editor on a note: Markdown, links, pictures, checklists and carets, without comments.
+ * It comes with the editor's chunk; until then the element shows its children.
  */
 import { EditorState, Prec, StateEffect } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
@@ -16,11 +16,13 @@ import type { PageSession } from '../session/document-session.ts';
 import { attachIn, attaching } from './attaching.ts';
 import { freshText } from './fresh-text.ts';
 import { markdown } from './markdown.ts';
-import { preview } from './preview/preview.ts';
+import { intake, preview } from './preview/preview.ts';
 import { restingCaret } from './caret.ts';
 import { editorExtensions } from './setup.ts';
 import { load } from '../chunks.ts';
 import type { ContentSession } from '../session/space-session.ts';
+import { ImageStore } from '../images/image-store.ts';
+import { tell } from '../../ui/tell.ts';
 import { nameOf } from '../../ui/names.ts';
 
 const small = Prec.high(
@@ -61,10 +63,13 @@ export class WsNote extends LitElement implements Attaching {
 
   protected override firstUpdated(): void {
     if (!this.isConnected) return;
-    const { note } = this;
+    const { note, session } = this;
     const { page } = note;
     note.settle();
+    const imageStore = session && new ImageStore(session);
+    const report = (message: string): void => tell(this, 'remark-made', message);
     const extensions = [
+      imageStore === undefined ? [] : intake({ imageStore, report }),
       editorExtensions(markdown, this.label),
       restingCaret,
       small,
@@ -85,7 +90,7 @@ export class WsNote extends LitElement implements Attaching {
     });
     this.#view = view;
     load.writingAids().then(
-      ({ formatting }) => view.dispatch({ effects: StateEffect.appendConfig.of(formatting(this.session)) }),
+      ({ noteAids }) => view.dispatch({ effects: StateEffect.appendConfig.of(noteAids(session)) }),
       (error: unknown) => console.error(error),
     );
     // Escape closes the dialog around a note, so it cannot also be the way out of the editor.
@@ -100,7 +105,6 @@ export class WsNote extends LitElement implements Attaching {
         isDue = false;
       });
     });
-    const { session } = this;
     const showVersions = async (): Promise<void> => {
       if (session === undefined || session.catalogue.document.map('review').keys().length + versions === 0)
         return;
@@ -120,6 +124,7 @@ export class WsNote extends LitElement implements Attaching {
       stopShowing();
       stopRedrawing?.();
       view.destroy();
+      imageStore?.close();
       page.select(undefined);
     };
   }

@@ -13,7 +13,7 @@ import { insertButton } from '../editor/insert-button.ts';
 import { mentionMenu } from '../editor/mention-menu.ts';
 import { tableMenu } from '../editor/table-menu.ts';
 import { peopleToMention } from '../people/mention-choices.ts';
-import type { PeopleSession, SpaceSession } from '../session/space-session.ts';
+import type { ContentSession, PeopleSession, SpaceSession } from '../session/space-session.ts';
 import type { PageEditor } from '../editor/editor.ts';
 import { PageNotes, hrefIn, type PageNotesOptions } from './page-notes.ts';
 import { styleKeys } from '../editor/style-keys.ts';
@@ -36,6 +36,11 @@ export const formatting = (session: PeopleSession | undefined): Extension => [
   selectionBar,
   styleKeys,
   session === undefined ? [] : mentionMenu(typed => peopleToMention(session, typed)),
+];
+
+export const noteAids = (session: ContentSession | undefined): Extension => [
+  formatting(session),
+  session === undefined ? [] : documentHref.of(hrefIn(session)),
 ];
 
 export const writingAids = ({ documents, hrefOf, session }: WritingAidsOptions): Extension => [

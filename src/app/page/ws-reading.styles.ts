@@ -226,6 +226,24 @@ export const styles = css`
   nav a {
     margin-inline-start: 8px;
   }
+  :host(.note) {
+    position: static;
+  }
+  :host(.note) article {
+    max-width: none;
+    padding: 6px 10px 0;
+    font: 400 15px/24px var(--ui);
+  }
+  :host(.note) article > * {
+    margin: 0 0 8px;
+  }
+  :host(.note) :is(h1, h2, h3, h4, h5, h6) {
+    font-size: 17px;
+    line-height: 24px;
+  }
+  :host(.note) input {
+    margin-top: 4px;
+  }
   @media (max-width: 699px) {
     h1,
     article > :first-child > .title-line {

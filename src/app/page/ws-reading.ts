@@ -24,6 +24,7 @@ import { positionOfThread } from '../comments/thread-position.ts';
 import { withVersions, type VersionedText } from '../merge/with-versions.ts';
 import { markTitleLine } from './title-line.ts';
 import { isBox } from '../../workspace/text/line-marks.ts';
+import type { Note } from '../../workspace/model/notes.ts';
 import { contentStrings } from '../editor/content-strings.ts';
 import { pageStrings } from './strings.ts';
 
@@ -39,6 +40,8 @@ export class WsReading extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) page: PageSession | undefined;
+  /** Set if `page` is a card's note, which stands in a dialog. */
+  @property({ attribute: false }) note: Pick<Note, 'read' | 'subscribe'> | undefined;
   /** The comments beside the page. */
   @property({ attribute: false }) values: ValuesSession | undefined;
   @property({ attribute: false }) session: Session | undefined;
@@ -66,7 +69,7 @@ export class WsReading extends LitElement {
     const imageStore = new ImageStore(session);
     this.#imageStore = imageStore;
     this.#ends = [
-      page.subscribe(() => this.#readSoon()),
+      (this.note ?? page).subscribe(() => this.#readSoon()),
       session.catalogue.subscribe(() => this.#readSoon()),
       imageStore.subscribe(() => this.#readSoon()),
       () => imageStore.close(),
@@ -74,6 +77,7 @@ export class WsReading extends LitElement {
     this.#read();
   }
   protected override updated(changed: PropertyValues<this>): void {
+    if (this.note !== undefined) return;
     if (this.blocks[0]?.from === 0) markTitleLine(this.blocks[0].element);
     if (!changed.has('page')) return;
     const block = this.#blockAt(this.from);
@@ -142,12 +146,13 @@ export class WsReading extends LitElement {
     this.#waitsSinceMs = undefined;
     const { page, session } = this;
     if (page === undefined || session === undefined) return;
-    const { text, mark } = (this.#shown = withVersions(session, page));
+    this.#shown = this.note === undefined ? withVersions(session, page) : undefined;
+    const { text = this.note?.read() ?? '', mark } = this.#shown ?? {};
     const source = { text, picture: this.#picture, file: fileElement, hrefOf: hrefIn(session) };
     // A picture that was missing may have come.
     const whole = this.blocks.filter(({ element }) => element.querySelector('.missing') === null);
     this.blocks = blocksOf(source, whole);
-    for (const { element } of this.blocks) mark(element);
+    for (const { element } of this.blocks) mark?.(element);
     if (!session.isReader) return;
     for (const { element } of this.blocks)
       for (const box of element.querySelectorAll('input')) box.disabled = true;
@@ -178,6 +183,7 @@ export class WsReading extends LitElement {
   override render(): TemplateResult | typeof nothing {
     const { page, session, blocks } = this;
     if (page === undefined || session === undefined) return nothing;
+    if (this.note !== undefined) return html`<article>${blocks.map(({ element }) => element)}</article>`;
     const by = blocks[0]?.element.localName === 'h1' ? writtenBy(page) : '';
     const pages = linkedFrom(session, page, this.documents);
     const title = (element: HTMLElement): TemplateResult =>

@@ -167,7 +167,7 @@ export class WsSpace extends LitElement {
       this.#commenting.enter(documentId);
     }
     // Notes use the editor too.
-    if (!session.isReader && current?.kind !== 'page') preload('editor');
+    if (current?.kind !== 'page') preload(session.isReader ? 'reading' : 'editor');
     if (session.isReader || session.lockState() !== undefined)
       void lineIsFree().then(() => preload('accessScreens'));
     this.#joiner.beforeRender(session, changed);

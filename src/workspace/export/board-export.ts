@@ -1,6 +1,6 @@
 /** A board as Markdown and as a table. */
-import { shownText } from '../text/shown-text.ts';
 import { literal, literalLines } from './literal.ts';
+import { NestedMarkdown } from './nested-markdown.ts';
 import type { Table } from './tables.ts';
 import type { Board, Card } from '../model/board.ts';
 import { cardFields, columnsOf, describe } from '../model/fields.ts';
@@ -23,30 +23,23 @@ const stored: Wording = {
   ],
 };
 
-/** With the notes as people see them. */
-export const boardAsPaper = (name: string, board: Board, wording = stored): string =>
-  boardAsMarkdown(name, board, text => shownText(text, { hasMarkers: true, labels: 'all' }).text, wording);
-
-export function boardAsMarkdown(
-  name: string,
-  { columns }: Board,
-  shown = (text: string) => text,
-  wording = stored,
-): string {
+export function boardAsMarkdown(name: string, { columns }: Board, wording = stored): string {
+  const notes = new NestedMarkdown();
   const lines = [`# ${literal(name)}`];
   for (const { title, cards } of columns) {
     lines.push('', `## ${literal(title) || wording.untitledColumn}`, '');
     for (const card of cards) {
       const about = [...card.tags, ...wording.factsOf(card)].map(literal).join(', ');
       lines.push(`- ${literal(card.title) || wording.untitled}${about === '' ? '' : ` (${about})`}`);
-      const text = [shown(Note(card)), Comments(card)].filter(Boolean).join('\n\n');
-      if (text.trim() === '') continue;
-      lines.push('');
-      // A note may have many thousand lines.
-      for (const line of literalLines(text)) lines.push(line === '' ? '' : `  ${line}`);
+      const comments = Comments(card);
+      for (const block of [notes.linesOf(Note(card)), comments === '' ? [] : literalLines(comments)]) {
+        if (block.length > 0) lines.push('');
+        // A note may have many thousand lines.
+        for (const line of block) lines.push(line === '' ? '' : `  ${line}`);
+      }
     }
   }
-  return `${lines.join('\n')}\n`;
+  return `${lines.concat(notes.definitions).join('\n')}\n`;
 }
 
 export function boardTables({ columns }: Board): readonly [cards: Table] {

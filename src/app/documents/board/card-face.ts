@@ -8,7 +8,7 @@ import { cleanTitle } from '../../../base/values.ts';
 import { shownText } from '../../../workspace/text/shown-text.ts';
 import { dayWithoutYear, dayText } from '../../../ui/wall-dates.ts';
 
-/** A note as plain text, for a card's face and for readers. */
+/** A note as plain text, for a card's face, and until its editor has loaded. */
 export const withoutMarks = (note: string): string =>
   shownText(note, { hasMarkers: true, labels: 'all' }).text;
 

@@ -18,7 +18,7 @@ import {
 } from '../../../workspace/model/board.ts';
 import { directoryOf, selfOf } from '../../people/directory.ts';
 import { contextOf } from './items.ts';
-import { boardAsMarkdown, boardAsPaper, boardTables } from '../../../workspace/export/board-export.ts';
+import { boardAsMarkdown, boardTables } from '../../../workspace/export/board-export.ts';
 import { cardFields, searchable } from '../../../workspace/model/fields.ts';
 import { cardValueEntries } from '../../../workspace/model/card-values.ts';
 import { dueOf } from './card-face.ts';
@@ -67,7 +67,7 @@ const factsOf = (card: Card): string[] => [
 ];
 
 export const asPaper = (session: ContentSession, documentId: DocumentId, title: string): string =>
-  boardAsPaper(title, boardOf(session, documentId), {
+  boardAsMarkdown(title, boardOf(session, documentId), {
     untitled: strings.untitled,
     untitledColumn: strings.untitledColumn,
     factsOf,

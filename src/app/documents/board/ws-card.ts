@@ -5,14 +5,14 @@ import { guard } from 'lit/directives/guard.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { live } from 'lit/directives/live.js';
 import type { OpId } from '../../../crdt/context.ts';
-import { fileLinks } from '../../../space/files/address.ts';
 import { icons } from '../../../ui/all-icons.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { field, type StoredText } from '../../../ui/field.ts';
 import { tell } from '../../../ui/tell.ts';
 import { keyOf } from '../../../base/values.ts';
-import { chooseFiles, fileElement, type Attaching } from '../../attachments/entrance.ts';
+import { chooseFiles, type Attaching } from '../../attachments/entrance.ts';
+import type { PageSession } from '../../session/document-session.ts';
 import { Directory, type StoredPerson } from '../../../workspace/model/people.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { Editing } from '../editing.ts';
@@ -122,6 +122,20 @@ export class WsCard extends LitElement {
     };
   }
 
+  #note(note: Note<PageSession>, card: Card): TemplateResult {
+    const { session } = this.editing;
+    if (this.isReader)
+      return html`<ws-reading
+        class="note"
+        .note=${note}
+        .page=${note.page}
+        .session=${session}
+      ></ws-reading>`;
+    return html`<ws-note class="note" label=${strings.note} .note=${note} .session=${session}
+      ><p>${guard([card.note], () => withoutMarks(card.note))}</p></ws-note
+    >`;
+  }
+
   #fields(card: Card, column: Column): TemplateResult {
     const { id } = card;
     const { editing, isReader } = this;
@@ -155,19 +169,7 @@ export class WsCard extends LitElement {
       </label>
       <div class="row" ?hidden=${isReader && card.note === ''}>
         <span>${strings.note}</span>
-        ${
-          isReader
-            ? html`<div class="note">
-                <p>${withoutMarks(card.note.replace(fileLinks, '')).trim()}</p>
-                ${guard([card.note], () => [...card.note.matchAll(fileLinks)].map(([, name = '', file = '']) => fileElement(file, name)))}
-              </div>`
-            : keyed(
-                note.id,
-                html`<ws-note class="note" label=${strings.note} .note=${note} .session=${editing.session}
-                  ><p>${guard([card.note], () => withoutMarks(card.note))}</p></ws-note
-                >`,
-              )
-        }
+        ${keyed(note.id, this.#note(note, card))}
       </div>
       <label class="row" ?hidden=${isReader && card.tags.length === 0}>
         <span>${strings.tags}</span>

@@ -16,6 +16,7 @@ import { activeDevices, copiesForSafety, defaultPolicy } from './policy.ts';
 import { Planner } from './planner.ts';
 import { reachableFrom, type FileConfig, type FilePeer, type FilePorts, type NodeContext } from './ports.ts';
 import { Releases, type ReleaseOutcome } from './releases.ts';
+import { Scrub } from './scrub.ts';
 import { Uploads } from './uploads.ts';
 
 const planEveryMs = 2000;
@@ -28,6 +29,7 @@ export class FileNode {
   readonly #uploads: Uploads;
   readonly #releases: Releases;
   readonly #planner: Planner;
+  readonly #scrub: Scrub;
   #links: readonly FilePeer[] = [];
   /** Links on which a message about files has arrived. */
   readonly #receivedOn = new Set<LinkId>();
@@ -50,6 +52,7 @@ export class FileNode {
     this.#uploads = new Uploads(context, this.copies, id => this.#downloads.get(id)?.source !== undefined);
     this.#releases = new Releases(context, this.copies);
     this.#planner = new Planner(context, this.copies, this.#releases);
+    this.#scrub = new Scrub(context, this.copies);
   }
 
   // ── Inputs ─────────────────────────────────────────────────────────────────────────────────────
@@ -128,6 +131,7 @@ export class FileNode {
     const nowMs = this.#context.nowMs();
     this.#greet(nowMs);
     this.#releases.tick();
+    if (this.isElected && !this.isBusy) this.#scrub.tick();
     if (nowMs < this.#planDueMs) {
       this.#downloads.tick();
       return;

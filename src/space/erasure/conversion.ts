@@ -13,6 +13,7 @@ import {
   type SpaceId,
 } from '../../base/ids.ts';
 import { compareHybridTime, HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
+import { treeKind } from '../../crdt/document/kinds.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { Documents } from '../../replica/documents/documents.ts';
 import { BatchLog } from '../../sync/batch-log.ts';
@@ -25,10 +26,11 @@ import { Blanker, type Owner } from './blank.ts';
 import { contentsOf } from './contents.ts';
 import { deleteCopies } from './copies.ts';
 import type { Digest } from './digest.ts';
-import { storeUnmerged, offerHidden } from './offer.ts';
+import { editsOf, storeUnmerged, offerHidden } from './offer.ts';
 import { apply, byDocument, changesIn, joined, streamOf, type Change, ownChangesIn } from './operations.ts';
 import { hasUnknownKind } from './tidy.ts';
-import { ignoresForks, rivalsFor } from './forks.ts';
+import { clashesWith, ignoresForks, rivalsFor } from './forks.ts';
+import { redo } from './redo.ts';
 
 export interface ConversionContext {
   readonly spaceId: SpaceId;
@@ -110,12 +112,13 @@ export class Conversion {
     late.sort((a, b) => compareHybridTime(a.stamp, b.stamp) || a.sequence - b.sequence);
     for (const batch of late) for (const change of changesIn(batch, merged)) old.push(change);
     const before = this.#newDocuments();
-    yield* applied(before, old);
+    const { clashing, side } = clashesWith(current, old);
+    yield* applied(before, side);
 
     const lacking: Change[] = [];
     const refused = new Set<Change>();
     for (const change of old) {
-      if (!isNew(change)) continue;
+      if (!isNew(change) || clashing.has(change)) continue;
       if (apply(merged, change)) {
         lacking.push(change);
         ends.set(streamOf(change), change.end);
@@ -136,8 +139,11 @@ export class Conversion {
     );
     const isOwn = ({ carried }: Change): boolean => ownLogs.has(log.authorOf(carried.author));
     const sides = { before, merged, catalogueId, device: deviceIdOf(nobleCrypto, deviceKey) };
-    offerHidden(sides, lacking.filter(isOwn));
-    const invalid = isUnverified === true ? this.#invalid : [];
+    const left = redo(before, merged, [...clashing].filter(isOwn));
+    offerHidden(sides, [...lacking.filter(isOwn), ...left]);
+    // Review offers the values of nodes, and the titles in the catalogue.
+    const unoffered = left.filter(({ carried }) => carried.documentId !== catalogueId).map(withoutTrees);
+    const invalid = [...(isUnverified === true ? this.#invalid : []), ...unoffered];
     for (const change of invalid) refused.add(change);
     storeUnmerged(sides, old.concat(invalid).filter(isOwn), refused, replicaId as string as DocumentId);
   }
@@ -210,6 +216,12 @@ function* applied(documents: Documents, changes: readonly Change[]): Generator<v
     yield;
   }
   return accepted;
+}
+
+function withoutTrees(change: Change): Change {
+  if (change.type !== 'document') return change;
+  const entries = editsOf([change]).filter(({ container }) => container.kind !== treeKind.code);
+  return { ...change, batch: { ...change.batch, entries } };
 }
 
 function isUnknown(change: Change): boolean {

@@ -31,6 +31,8 @@ export interface Comment {
   /** By its author's clock, milliseconds since 1970. */
   readonly wallMs: number;
   readonly text: string;
+  /** `author` has imported it, and `profile` names who is said to have written it. */
+  readonly isCopied?: true;
 }
 
 /** Distinguishes a thread's quote from identical text once its anchor is gone (`thread-position.ts`). */
@@ -81,7 +83,7 @@ export function readThreads(
 
 function commentFrom(id: OpId, value: Value): Comment[] {
   if (!Array.isArray(value)) return [];
-  const [name, colour, wallMs, text] = value as readonly Value[];
+  const [name, colour, wallMs, text, isCopied] = value as readonly Value[];
   const body = textValue(text, commentLengthMax).trim();
   if (body === '') return [];
   const hue = typeof colour === 'number' && colour >= 1 && colour <= 12 ? Math.floor(colour) : 1;
@@ -93,6 +95,7 @@ function commentFrom(id: OpId, value: Value): Comment[] {
       profile: { name: cleanTitle(name), colour: hue },
       wallMs: typeof wallMs === 'number' && Number.isFinite(wallMs) ? wallMs : 0,
       text: body,
+      ...(isCopied === true && { isCopied }),
     },
   ];
 }
@@ -136,12 +139,19 @@ export const quoteOf = (text: string): string => truncate(text, quoteLengthMax);
 
 /** A comment to be written. A thread's list of them has the stored name `words`. */
 export interface NewComment extends Profile {
+  readonly isCopied?: true;
   readonly wallMs: number;
   readonly text: string;
 }
 
-function encodeComment({ name, colour, wallMs, text }: NewComment): Value {
-  return [cleanTitle(name), colour, wallMs, truncate(text.trim(), commentLengthMax)];
+function encodeComment({ name, colour, wallMs, text, isCopied }: NewComment): Value {
+  return [
+    cleanTitle(name),
+    colour,
+    wallMs,
+    truncate(text.trim(), commentLengthMax),
+    ...(isCopied ? [true] : []),
+  ];
 }
 
 /** `id`: 32 random hexadecimal digits. */

@@ -199,8 +199,10 @@ export class WsComments extends LitElement {
 
   #comment(thread: CommentThread, comment: Comment, nowMs: number): TemplateResult {
     const known = this.session?.writerOf(comment.author);
-    const { name, colour } = known?.profile ?? comment.profile;
-    const signer = known?.self === true ? strings.you : nameOf(name);
+    const writer = known?.profile ?? comment.profile;
+    const { name, colour } = comment.isCopied ? comment.profile : writer;
+    const own = known?.self === true ? strings.you : nameOf(name);
+    const signer = comment.isCopied ? namingStrings.copied(nameOf(name), nameOf(writer.name)) : own;
     const who =
       this.session !== undefined && isErasedLog(this.session.replica, comment.author)
         ? namingStrings.unverified(signer)

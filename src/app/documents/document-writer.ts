@@ -4,38 +4,31 @@
  */
 import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import { truncate } from '../../base/shorten.ts';
-import { setOfflineSignUp } from '../../services/bookings/held-tickets.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { whenIdle } from '../../space/tab/when-idle.ts';
-import { addCard, addColumn, beginBoard, fillCard, readBoard } from '../../workspace/model/board.ts';
+import {
+  addCard,
+  addColumn,
+  beginBoard,
+  boardTree,
+  fillCard,
+  readBoard,
+} from '../../workspace/model/board.ts';
 import { addComment } from '../../workspace/model/card-comments.ts';
-import { addSlotNode } from '../../services/bookings/booking-sheet.ts';
-import { addAnswer, beginPoll, setSeveral } from '../../workspace/model/poll.ts';
-import { keyOf } from '../../base/values.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
-import type { DocumentsSession } from '../session/space-session.ts';
+import type { ContentSession, DocumentsSession } from '../session/space-session.ts';
 import type { ValuesSession } from '../session/document-session.ts';
 import type { Content, IncomingCard } from './incoming.ts';
 import { cardOf, wholeNoteOf } from './list-limits.ts';
-import { descriptionLengthMax } from '../../workspace/model/description.ts';
+import { Note, noteLengthMax } from '../../workspace/model/notes.ts';
+import { addAll, pause, type Progress } from './in-pieces.ts';
 import type { ListItem } from './list.ts';
 import { firstColumns } from './board/column-strings.ts';
 
+const answerableWriter = () => import('./answerable-writer.ts');
+
 /** How much is written to a page at once, in UTF-16 units: a few milliseconds of work. */
 const pieceUnits = 64 * 1024;
-/** How much is written to a board at once: a transaction has to fit into a batch, and into a frame. */
-const editUnits = 16 * 1024;
-/** One item's overhead beyond its text. */
-const thingUnits = 200;
-
-/** Yields so that the page can render and handle keys. A hidden page never reports idle time. */
-export const pause = (): Promise<void> =>
-  new Promise(resolve => {
-    if (document.hidden) resolve();
-    else whenIdle(resolve);
-  });
 
 export async function writePage(
   session: DocumentsSession,
@@ -53,43 +46,19 @@ export async function writePage(
   }
 }
 
-/** Called after each group of items is written. Throwing stops the import. */
-export type Progress = (written: number) => void;
-
-/** Adds items in groups that are small enough. */
-export async function addAll<T>(
-  values: ValuesSession,
-  things: readonly T[],
-  add: (document: Document, thing: T) => void,
-  progress?: Progress,
-): Promise<void> {
-  let group: T[] = [];
-  let units = 0;
-  const write = async (): Promise<void> => {
-    if (group.length === 0) return;
-    const written = group;
-    values.transact(document => {
-      for (const thing of written) add(document, thing);
-    });
-    [group, units] = [[], 0];
-    progress?.(written.length);
-    await pause();
-  };
-  for (const thing of things) {
-    group.push(thing);
-    units += thingUnits + JSON.stringify(thing).length;
-    if (units > editUnits) await write();
-  }
-  await write();
-}
-
-function addIncomingCard(document: Document, column: OpId, card: IncomingCard): void {
+function addIncomingCard(
+  document: Document,
+  column: OpId,
+  card: IncomingCard,
+  note = wholeNoteOf(card),
+): OpId | undefined {
   const id = addCard(document, column, card.title);
   const people = card.people.map(name => ({ name, colour: 1 }));
-  if (id === undefined) return;
-  fillCard(document, id, { ...card, note: wholeNoteOf(card), people });
+  if (id === undefined) return undefined;
+  fillCard(document, id, { ...card, note, people });
   for (const { name, wallMs, text } of card.comments ?? [])
     addComment(id, { by: { name, colour: 1 }, wallMs, text })(document);
+  return id;
 }
 
 /** `column`: the key of the board's column for items that name none; without it, the first. */
@@ -122,7 +91,7 @@ export async function addCards(
 
 /** Fills a new document. Returns its kind. */
 export async function writeContent(
-  session: DocumentsSession,
+  session: ContentSession,
   documentId: DocumentId,
   content: Exclude<Content, { readonly kind: 'page' | 'table' }>,
   progress?: Progress,
@@ -140,29 +109,25 @@ export async function writeContent(
       for (const { title, cards } of content.columns) {
         let column: OpId | undefined;
         values.transact(document => (column = addColumn(document, title)));
+        const long: [Note, string][] = [];
         await addAll(values, cards, (document, card) => {
-          if (column !== undefined) addIncomingCard(document, column, card);
+          if (column === undefined) return;
+          const text = wholeNoteOf(card);
+          const isLong = text.length > noteLengthMax;
+          const id = addIncomingCard(document, column, card, isLong ? '' : text);
+          if (isLong && id !== undefined) long.push([new Note(session, documentId, boardTree, id), text]);
         });
+        for (const [note, text] of long) {
+          await writePage(session, note.id, text);
+          note.settle();
+        }
       }
       return 'board';
     case 'poll':
-      values.transact(document => {
-        beginPoll(document, content.by, []);
-        if (content.description)
-          document.root.set('description', truncate(content.description, descriptionLengthMax));
-        if (content.several) setSeveral(document, true);
-      });
-      await addAll(values, content.answers, (document, { title, count, when }) => {
-        const answer = addAnswer(document, title, when);
-        const counter = document.map('counts').counter(keyOf(answer));
-        const room = count > 0 ? counter.room.increments : counter.room.decrements;
-        const kept = Math.sign(count) * Math.min(Math.abs(count), room);
-        if (content.by === 'tally' && kept !== 0) counter.add(kept);
-      });
+      await (await answerableWriter()).writePoll(session, documentId, content);
       return 'poll';
     case 'bookings':
-      values.transact(document => setOfflineSignUp(document, false));
-      await addAll(values, content.slots, (document, slot) => addSlotNode(document, slot));
+      await (await answerableWriter()).writeSheet(session, documentId, content);
       return 'bookings';
     default:
       return assertNever(content);

@@ -2,8 +2,8 @@
  * Reads Peerloom's own JSON, as `export/exports.ts` writes it. It may have been edited, or come from anybody,
  * so every value is checked.
  *
- * Votes and bookings belong to devices, and nobody can cast them again for others. They come back as text, on
- * a page beside the poll or the sheet. Tallies belong to nobody, and go on counting.
+ * Votes and bookings belong to devices. They come back as those of guests, whom the importer has entered. More
+ * than a document takes come back as text, on a page beside it. Tallies belong to nobody, and go on counting.
  */
 import { isKnownKind } from '../../base/document-kinds.ts';
 import { assertNever } from '../../base/assert.ts';
@@ -11,7 +11,20 @@ import { spanInJson } from './dates/json.ts';
 import { listOf, textOf, textsOf, valuesOf, type Values } from './json-values.ts';
 import { literal } from '../../workspace/export/literal.ts';
 import { readCardValues } from '../../workspace/model/card-values.ts';
-import type { Content, Flaw, IncomingCard, IncomingSlot } from './incoming.ts';
+import type {
+  Content,
+  Flaw,
+  IncomingCard,
+  IncomingComment,
+  IncomingRequest,
+  IncomingSlot,
+  IncomingThread,
+  PollContent,
+  SheetContent,
+} from './incoming.ts';
+import { noReply, questionTagOf } from '../../base/sheet-reply.ts';
+import type { GuestReply } from '../../services/guest-links/answer.ts';
+import { guestLimits } from '../../services/guest-links/limits.ts';
 import { pickSlotValues } from '../../services/bookings/slot-values.ts';
 
 /** The version of the format that this version writes. */
@@ -26,6 +39,9 @@ export interface ExportedDocument {
   /** For a page its Markdown, with the addresses of that space. */
   readonly content: string | Exclude<Content, { readonly kind: 'page' | 'list' }>;
   readonly flaws: readonly Flaw[];
+  readonly threads?: readonly IncomingThread[];
+  /** It was its space's first page. */
+  readonly isFirst?: boolean;
 }
 
 export type Exported =
@@ -61,15 +77,23 @@ export function readExported(all: Values): Exported {
   };
 }
 
-/** A poll that was voted on, and a sheet with bookings, come with a page. */
-function readDocument(values: Values): readonly ExportedDocument[] {
+/** Empty for an unknown kind. A poll or a sheet with too many people comes with a page. */
+export function readDocument(values: Values): readonly ExportedDocument[] {
   const title = textOf(values.title);
   const named = { id: textOf(values.id), title, folder: textOf(values.folder) };
   const { kind } = values;
   if (!isKnownKind(kind)) return [];
   switch (kind) {
     case 'page':
-      return [{ ...named, content: textOf(values.text), flaws: [] }];
+      return [
+        {
+          ...named,
+          content: textOf(values.text),
+          flaws: [],
+          threads: threadsIn(values),
+          isFirst: values.first === true,
+        },
+      ];
     case 'board':
       return [{ ...named, content: boardIn(values), flaws: [] }];
     case 'poll': {
@@ -96,7 +120,16 @@ function readDocument(values: Values): readonly ExportedDocument[] {
           count: countIn(answer.count),
           ...spanInJson(answer),
         })),
+        ...(typeof values.closedBy === 'string' && {
+          closing: { winner: answers.findIndex(({ chosen }) => chosen === true) },
+        }),
       } as const;
+      const voters = votersIn(answers);
+      if (
+        voters.length <= guestLimits.guests &&
+        voters.every(one => one.replies.size <= guestLimits.pollAnswers)
+      )
+        return [{ ...named, content: { ...content, voters }, flaws: [] }];
       return withPage({ ...named, content, flaws: [] }, 'votes', votes);
     }
     case 'bookings': {
@@ -108,12 +141,104 @@ function readDocument(values: Values): readonly ExportedDocument[] {
         );
         return [textOf(one.title), who] as const;
       });
-      const content = { kind: 'bookings', slots: bookings.map(slotIn) } as const;
+      const content = { ...settingsIn(values), slots: bookings.map(slotIn) };
+      const requests = bookings.map(one => requestsIn(one, textOf(values.question)));
+      if (requests.flat().length <= guestLimits.guests) {
+        const slots = content.slots.map((slot, at) => ({ ...slot, requests: requests[at] ?? [] }));
+        return [{ ...named, content: { ...content, slots }, flaws: [] }];
+      }
       return withPage({ ...named, content, flaws: [] }, 'bookings', booked);
     }
     default:
       return assertNever(kind);
   }
+}
+
+const commentsIn = ({ comments }: Values): IncomingComment[] =>
+  listOf(comments)
+    .map(valuesOf)
+    .map(({ name, at, text }) => ({
+      name: textOf(name),
+      wallMs: Date.parse(textOf(at)) || 0,
+      text: textOf(text),
+    }));
+
+const threadsIn = ({ threads }: Values): IncomingThread[] =>
+  listOf(threads)
+    .map(valuesOf)
+    .map(thread => {
+      const from = Math.max(0, countIn(thread.from));
+      const to = countIn(thread.to);
+      return {
+        quote: textOf(thread.quote),
+        range: to > from ? { from, to } : undefined,
+        isResolved: thread.resolved === true,
+        comments: commentsIn(thread),
+      };
+    });
+
+/** A guest's name gets that mark again. */
+const guestNameOf = (name: string): string => name.replace(/ \(guest\)$/, '').trim() || 'Someone';
+
+/** A name that one answer has twice is two people. */
+function votersIn(answers: readonly Values[]): NonNullable<PollContent['voters']> {
+  const voters = new Map<string, { name: string; replies: Map<number, GuestReply> }>();
+  for (const [at, answer] of answers.entries()) {
+    const seen = new Map<string, number>();
+    for (const [names, reply] of [
+      [answer.votes, 'y'],
+      [answer.ifNeedBe, 'm'],
+      [answer.no, 'n'],
+    ] as const)
+      for (const name of textsOf(names)) {
+        const count = (seen.get(name) ?? 0) + 1;
+        seen.set(name, count);
+        const key = `${String(count)} ${name}`;
+        const voter = voters.get(key) ?? { name: guestNameOf(name), replies: new Map<number, GuestReply>() };
+        voters.set(key, voter);
+        voter.replies.set(at, reply);
+      }
+  }
+  return [...voters.values()];
+}
+
+const settingsIn = (values: Values): Omit<SheetContent, 'slots'> => ({
+  kind: 'bookings',
+  description: textOf(values.description),
+  question: textOf(values.question),
+  sharesReplies: values.sharesReplies === true,
+  limit: countIn(values.limit),
+  hasOfflineSignUp: values.offlineSignUp === true,
+  isClosed: values.closed === true,
+});
+
+function requestsIn(slot: Values, question: string): IncomingRequest[] {
+  const replies = listOf(slot.replies).map(valuesOf);
+  const requestOf = (name: string, place: IncomingRequest['place'], asked?: unknown): IncomingRequest => {
+    const at = replies.findIndex(one => one.name === name);
+    const [given] = at === -1 ? [] : replies.splice(at, 1);
+    const reply = given && {
+      text: textOf(given.text),
+      isShared: given.shared === true,
+      question: questionTagOf(typeof given.question === 'string' ? given.question : question),
+    };
+    return {
+      name: guestNameOf(name),
+      place,
+      wallMs: Date.parse(textOf(asked)) || undefined,
+      reply: reply ?? noReply,
+    };
+  };
+  return [
+    // A reader's file has `requests`.
+    ...[...listOf(slot.confirmed), ...listOf(slot.requests)]
+      .map(valuesOf)
+      .map(({ name, place, asked }) =>
+        requestOf(textOf(name), slot.kind === 'seats' ? countIn(place) : 0, asked),
+      ),
+    ...textsOf(slot.requested).map(name => requestOf(name, 0)),
+    ...textsOf(slot.waiting).map(name => requestOf(name, 'waiting-list')),
+  ];
 }
 
 function boardIn(values: Values): ExportedDocument['content'] {
@@ -129,13 +254,7 @@ function boardIn(values: Values): ExportedDocument['content'] {
           tags: textsOf(card.tags),
           people: textsOf(card.people),
           ...readCardValues(key => card[key]),
-          ...(Array.isArray(card.comments) && {
-            comments: card.comments.map(valuesOf).map(({ name, at, text }) => ({
-              name: textOf(name),
-              wallMs: Date.parse(textOf(at)) || 0,
-              text: textOf(text),
-            })),
-          }),
+          ...(Array.isArray(card.comments) && { comments: commentsIn(card) }),
         })),
     }));
   return { kind: 'board', columns };
@@ -149,6 +268,7 @@ function slotIn({ title, kind, places, ...rest }: Values): IncomingSlot {
     places: Math.max(1, countIn(places)),
     ...spanInJson(rest),
     ...pickSlotValues(rest),
+    isPooled: rest.pooled === true,
   };
 }
 

@@ -1,9 +1,11 @@
 /** The types of an import: the documents to be written, and the warnings and refusals to report. */
 import type { DocumentId } from '../../base/ids.ts';
+import type { SheetReply } from '../../base/sheet-reply.ts';
 import type { Dated } from '../../base/time-span.ts';
 import type { CardValues } from '../../workspace/model/card-values.ts';
 import type { ListItem } from './list.ts';
 import type { ParsedRows } from './table-rows.ts';
+import type { GuestReply } from '../../services/guest-links/answer.ts';
 import type { SlotValues } from '../../services/bookings/slot-values.ts';
 
 /** A picture in the text, which gets its address once it is stored. */
@@ -39,6 +41,61 @@ export interface IncomingSlot extends SlotValues {
   readonly kind: 'slot' | 'seats' | 'tickets';
   readonly places: number;
   readonly when?: Dated;
+  readonly isPooled?: boolean;
+  /** Confirmed ones first, then those that were asked for, then the waiting list. */
+  readonly requests?: readonly IncomingRequest[];
+}
+
+export interface IncomingRequest {
+  readonly name: string;
+  /** 0: any. */
+  readonly place: number | 'waiting-list';
+  readonly wallMs?: number | undefined;
+  readonly reply: SheetReply;
+}
+
+export interface SheetContent {
+  readonly kind: 'bookings';
+  readonly slots: readonly IncomingSlot[];
+  readonly description?: string;
+  readonly question?: string;
+  readonly sharesReplies?: boolean;
+  readonly limit?: number;
+  readonly hasOfflineSignUp?: boolean;
+  readonly isClosed?: boolean;
+}
+
+export interface PollContent {
+  readonly kind: 'poll';
+  readonly by: 'votes' | 'tally';
+  readonly several: boolean;
+  readonly description?: string;
+  readonly answers: readonly { readonly title: string; readonly count: number; readonly when?: Dated }[];
+  /** Their replies are by the index of an answer. */
+  readonly voters?: readonly { readonly name: string; readonly replies: ReadonlyMap<number, GuestReply> }[];
+  /** `winner`: the index of an answer, or -1. */
+  readonly closing?: { readonly winner: number };
+}
+
+export interface IncomingComment {
+  readonly name: string;
+  readonly wallMs: number;
+  readonly text: string;
+}
+
+export interface IncomingThread {
+  readonly quote: string;
+  /** In the text without its addresses (link-addresses.ts). Undefined: the quote is no longer on the page. */
+  readonly range: { readonly from: number; readonly to: number } | undefined;
+  readonly isResolved: boolean;
+  readonly comments: readonly IncomingComment[];
+}
+
+/** An attached file, as an export lists it. */
+export interface ListedAttachment {
+  readonly name: string;
+  readonly type: string;
+  readonly folder: IncomingFolder;
 }
 
 export interface BoardContent {
@@ -56,21 +113,17 @@ export type Content =
   /** It becomes a list once its layout is known. `isUnnamed`: a title above its header may name it. */
   | ({ readonly kind: 'table'; readonly isUnnamed: boolean } & ParsedRows)
   | BoardContent
-  | {
-      readonly kind: 'poll';
-      readonly by: 'votes' | 'tally';
-      readonly several: boolean;
-      readonly description?: string;
-      readonly answers: readonly { readonly title: string; readonly count: number; readonly when?: Dated }[];
-    }
-  | { readonly kind: 'bookings'; readonly slots: readonly IncomingSlot[] };
+  | PollContent
+  | SheetContent;
 
 export interface IncomingCard extends CardValues {
   readonly title: string;
   readonly note: string;
+  /** Only if the note has pictures or files, which get their addresses once they are stored. */
+  readonly notePieces?: readonly Piece[];
   readonly tags: readonly string[];
   readonly people: readonly string[];
-  readonly comments?: readonly { readonly name: string; readonly wallMs: number; readonly text: string }[];
+  readonly comments?: readonly IncomingComment[];
 }
 
 export type SkippedPart =
@@ -109,7 +162,7 @@ export type Flaw =
   | { readonly type: 'trello-comments' }
   /** A sentence already translated on the main thread. Workers send none. */
   | { readonly type: 'remark'; readonly text: string }
-  /** Who voted, or who had booked, is on a page of its own. */
+  /** More people voted or booked than a document has guests, so they are on a page of their own. */
   | { readonly type: 'as-text'; readonly what: 'votes' | 'bookings' };
 
 export interface IncomingDocument {
@@ -120,6 +173,7 @@ export interface IncomingDocument {
   readonly folder: IncomingFolder;
   readonly content: Content;
   readonly flaws: readonly Flaw[];
+  readonly threads?: readonly IncomingThread[] | undefined;
 }
 
 /** Why a file was left out. strings.ts says what would have worked. */

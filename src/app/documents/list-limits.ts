@@ -31,7 +31,8 @@ export const cardOf = (item: ListItem): IncomingCard => ({
 export const wholeNoteOf = ({ title, note }: IncomingCard): string =>
   title.length > titleLengthMax ? `${title}\n\n${note}`.trimEnd() : note;
 
-export function cutsOfBoard(columns: BoardContent['columns']): string[] {
+/** `noteMax`: only cards from a list have their notes cut. */
+export function cutsOfBoard(columns: BoardContent['columns'], noteMax = noteLengthMax): string[] {
   const cards = columns.flatMap(column => column.cards);
   const titles = (test: (card: IncomingCard) => boolean): string[] =>
     cards.filter(test).map(({ title }) => title);
@@ -43,8 +44,8 @@ export function cutsOfBoard(columns: BoardContent['columns']): string[] {
     ),
     ...sentence(
       'notes',
-      noteLengthMax,
-      titles(card => wholeNoteOf(card).length > noteLengthMax),
+      noteMax,
+      titles(card => wholeNoteOf(card).length > noteMax),
     ),
     ...sentence(
       'comments',
@@ -98,5 +99,5 @@ function fitSlots(all: readonly ListItem[]): ReturnType<typeof fitItems> {
 /** The same for a file's content. `into`: the kind of the document that takes a list, unless it is new. */
 export function fitContent(content: Content, into: ListKind = 'board'): ReturnType<typeof fitItems> {
   if (content.kind === 'list') return fitItems(into, content.items);
-  return { items: [], cuts: content.kind === 'board' ? cutsOfBoard(content.columns) : [] };
+  return { items: [], cuts: content.kind === 'board' ? cutsOfBoard(content.columns, Infinity) : [] };
 }

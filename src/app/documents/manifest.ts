@@ -1,10 +1,14 @@
 /**
  * Names and folders in an export (docs/protocols/documents-as-json.md). A file's name cannot hold
- * every title, and two siblings cannot share one, so an exported archive lists the real names.
+ * every title, and two siblings cannot share one, so an exported archive lists the real names. For Markdown it
+ * also has what that cannot say: boards, polls and sheets as data, and comments.
  */
+import { toHex, utf8 } from '../../base/bytes.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 import { cleanPath, folderDepthMax, folderOf } from './file-names.ts';
-import type { IncomingFolder } from './incoming.ts';
-import { listOf, textOf, valuesOf } from './json-values.ts';
+import type { IncomingFolder, ListedAttachment } from './incoming.ts';
+import { listOf, textOf, valuesOf, type Values } from './json-values.ts';
+import { withoutAddresses } from './link-addresses.ts';
 
 export const manifestName = '.peerloom.json';
 
@@ -18,17 +22,28 @@ export interface Named {
 interface Manifest {
   readonly peerloom: 'names';
   readonly version: 1;
+  /** Of the space. */
+  readonly name?: string;
   readonly folders: readonly Named[];
-  readonly documents: readonly Named[];
+  /** `data`: as in the JSON, without a page's text. `hash`: `markdownHashOf` the file that was made of it. */
+  readonly documents: readonly (Named & { readonly data?: Values; readonly hash?: string })[];
+  /** `folder`: the path of one of `folders`. */
+  readonly files?: readonly (Named & { readonly type: string; readonly folder?: string | undefined })[];
 }
 
-export const manifestOf = (folders: readonly Named[], documents: readonly Named[]): string =>
-  `${JSON.stringify({ peerloom: 'names', version: 1, folders, documents } satisfies Manifest, null, 2)}\n`;
+export type ManifestContents = Omit<Manifest, 'peerloom' | 'version'>;
 
-const namedIn = (list: unknown): readonly Named[] =>
+export const manifestOf = (contents: ManifestContents): string =>
+  `${JSON.stringify({ peerloom: 'names', version: 1, ...contents } satisfies Manifest, null, 2)}\n`;
+
+/** Shows whether somebody has edited an exported file. */
+export const markdownHashOf = (text: string): string =>
+  toHex(nobleCrypto.sha256(utf8(withoutAddresses(text).replace(/\s+/g, ''))).subarray(0, 8));
+
+const namedIn = (list: unknown): readonly (Named & Values)[] =>
   listOf(list)
     .map(valuesOf)
-    .map(({ path, title }) => ({ path: cleanPath(textOf(path)), title: textOf(title) }));
+    .map(one => ({ ...one, path: cleanPath(textOf(one.path)), title: textOf(one.title) }));
 
 /** The listed folders by their paths; a parent is listed before its children. `scope` makes their keys unique. */
 export function foldersIn(
@@ -48,16 +63,18 @@ interface Listed {
   readonly title: string;
   readonly folder: IncomingFolder;
   readonly exportedAt: number;
+  readonly exported?: { readonly data: Values; readonly hash: string };
+}
+
+interface ReadManifest {
+  readonly name: string;
+  readonly folders: readonly IncomingFolder[];
+  readonly documents: ReadonlyMap<string, Listed>;
+  readonly files: ReadonlyMap<string, ListedAttachment>;
 }
 
 /** Undefined if it is no manifest. `top`: the folder that the export lies in. */
-export function readManifest(
-  json: string,
-  top: IncomingFolder,
-  scope: string,
-):
-  | { readonly folders: readonly IncomingFolder[]; readonly documents: ReadonlyMap<string, Listed> }
-  | undefined {
+export function readManifest(json: string, top: IncomingFolder, scope: string): ReadManifest | undefined {
   let all;
   try {
     all = valuesOf(JSON.parse(json));
@@ -67,8 +84,24 @@ export function readManifest(
   if (all.peerloom !== 'names') return undefined;
   const folders = foldersIn(all.folders, top, scope);
   const documents = namedIn(all.documents).map(
-    ({ path, title }, exportedAt) =>
-      [path, { title, exportedAt, folder: folders.get(folderOf(path).slice(0, -1)) ?? top }] as const,
+    ({ path, title, data, hash }, exportedAt): [string, Listed] => [
+      path,
+      {
+        title,
+        exportedAt,
+        folder: folders.get(folderOf(path).slice(0, -1)) ?? top,
+        ...(data !== undefined && { exported: { data: valuesOf(data), hash: textOf(hash) } }),
+      },
+    ],
   );
-  return { folders: [...folders.values()], documents: new Map(documents) };
+  const files = namedIn(all.files).map(({ path, title, type, folder }): [string, ListedAttachment] => [
+    path,
+    { name: title, type: textOf(type), folder: folders.get(textOf(folder)) ?? top },
+  ]);
+  return {
+    name: textOf(all.name),
+    folders: [...folders.values()],
+    documents: new Map(documents),
+    files: new Map(files),
+  };
 }

@@ -12,6 +12,8 @@ import { storedTitleOf } from '../documents/by-kind.ts';
 export interface ExportPaths {
   /** Parents before their children. */
   readonly folders: readonly Named[];
+  /** The paths of the folders, by their keys. */
+  readonly folderPaths: ReadonlyMap<unknown, string>;
   /** By document id. */
   readonly documents: ReadonlyMap<string, Named>;
 }
@@ -32,12 +34,14 @@ export function pathsOf(
   };
   const directories = new Map<string | undefined, typeof top>();
   const folders: Named[] = [];
+  const folderPaths = new Map<string, string>();
   const documents = new Map<string, Named>();
   for (const { folder, document, parent } of rowsOf(session.catalogue.document, listed)) {
     const { prefix, taken } = directories.get(parent?.key) ?? top;
     if (folder !== undefined) {
       const path = prefix + freeName(folder.title, '', taken);
       folders.push({ path, title: folder.title });
+      folderPaths.set(folder.key, path);
       directories.set(folder.key, { prefix: `${path}/`, taken: new Map() });
     } else if (document.kind !== 'unknown')
       documents.set(document.documentId, {
@@ -45,7 +49,7 @@ export function pathsOf(
         title: storedTitleOf(document),
       });
   }
-  return { folders, documents };
+  return { folders, folderPaths, documents };
 }
 
 /** The address of `to` in the file `from`. Both are paths from the top of the archive. */

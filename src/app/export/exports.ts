@@ -6,12 +6,12 @@ import { zipSync, type Zippable } from 'fflate';
 import type { DocumentId } from '../../base/ids.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
-import { spaceNameOf } from '../settings/space-name.ts';
+import { threadsAsJson } from '../comments/exported-threads.ts';
 import { shownTitleOf } from '../documents/deleted-documents.ts';
 import { contentOf, storedTitleOf } from '../documents/by-kind.ts';
 import type { Content } from '../documents/kind.ts';
 import type { Table } from '../../workspace/export/tables.ts';
-import { manifestName, manifestOf } from '../documents/manifest.ts';
+import { manifestName, manifestOf, markdownHashOf, type ManifestContents } from '../documents/manifest.ts';
 import { fileNameOf } from '../documents/markdown-files.ts';
 import { ImageStore, type StoredImage } from '../images/image-store.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -25,6 +25,8 @@ export type Format = 'markdown' | 'html' | 'json' | 'xlsx' | 'csv';
 export interface ExportedFile {
   readonly name: string;
   readonly blob: Blob;
+  /** Of a space whose folders come back: for `withAttachments`, which adds the files. */
+  readonly listing?: Pick<ExportPaths, 'folderPaths'> & { readonly manifest: ManifestContents };
 }
 
 const ends: Readonly<Record<Format, string>> = {
@@ -78,20 +80,28 @@ function zipped(files: Zippable): Blob {
   return new Blob([zipSync(files)], { type: 'application/zip' });
 }
 
-/** Lists the names that the paths of `files` stand for. */
-function addManifest(files: Zippable, { folders, documents }: ExportPaths): void {
-  files[manifestName] = bytesOf(
-    manifestOf(
-      folders,
-      [...documents.values()].filter(({ path }) => path in files),
-    ),
-  );
+/** Adds the names that the paths of `files` stand for. `extras`: by path. */
+function archiveOf(
+  name: string,
+  files: Zippable,
+  { folders, folderPaths, documents }: ExportPaths,
+  extras?: ReadonlyMap<string, Partial<ManifestContents['documents'][number]>>,
+): ExportedFile {
+  const listed = [...documents.values()].filter(({ path }) => path in files);
+  const manifest = { name, folders, documents: listed.map(one => ({ ...one, ...extras?.get(one.path) })) };
+  const blob = zipped({ ...files, [manifestName]: bytesOf(manifestOf(manifest)) });
+  return { name: fileNameOf(name, 'zip'), blob, listing: { manifest, folderPaths } };
 }
 
 function addPictures(files: Zippable, pictures: ReadonlyMap<string, StoredImage>): void {
   // Pictures do not compress any further.
   for (const [id, image] of pictures)
     files[`pictures/${id}.${extension(image)}`] = [image.bytes, { level: 0 }];
+}
+
+function dataOf(session: SpaceSession, { documentId, kind }: ListedDocument, content: Content) {
+  const threads = kind === 'page' ? threadsAsJson(session, documentId) : [];
+  return { ...content.asJson(session, documentId), ...(threads.length > 0 && { threads }) };
 }
 
 const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
@@ -132,7 +142,7 @@ export async function exportDocument(
             id: documentId,
             kind,
             title,
-            ...content.asJson(session, documentId),
+            ...dataOf(session, document, content),
             pictures: dataUrls(pictures),
           });
   return { name, blob: new Blob([text], { type: types[format] }) };
@@ -174,10 +184,9 @@ async function spaceAsRows(
     const path = paths.documents.get(documentId)?.path;
     if (details !== undefined && path !== undefined) files[path] = bytesOf(csvOf(details));
   }
-  addManifest(files, paths);
   return format === 'xlsx'
     ? { name: fileNameOf(name, 'xlsx'), blob: await workbookOf(sheets) }
-    : { name: fileNameOf(name, 'zip'), blob: zipped(files) };
+    : archiveOf(name, files, paths);
 }
 
 /** All documents that are not deleted, as a zip file or as one file. */
@@ -192,6 +201,7 @@ export async function exportSpace(
   const files: Zippable = {};
   const pictures = new Map<string, StoredImage>();
   const written: Readonly<Record<string, unknown>>[] = [];
+  const extras = new Map<string, Partial<ManifestContents['documents'][number]>>();
   const paths = pathsOf(session, documents, ends[format]);
   const fileOf = new Map([...paths.documents].map(([id, { path }]) => [id, path]));
   const hrefFrom =
@@ -210,16 +220,19 @@ export async function exportSpace(
     const own = picturesOf(markdown, imageStore);
     for (const [id, image] of own) pictures.set(id, image);
     const folder = file.slice(0, Math.max(0, file.lastIndexOf('/')));
-    if (format === 'json')
-      written.push({
-        id: documentId,
-        kind,
-        title,
-        ...(folder !== '' && { folder }),
-        ...content.asJson(session, documentId),
-      });
-    if (format === 'markdown') files[file] = bytesOf(besidePictures(markdown, own, fileOf, file));
-    else if (format === 'html') files[file] = bytesOf(htmlFile(title, markdown, imageStore, hrefFrom(file)));
+    if (format === 'html') {
+      files[file] = bytesOf(htmlFile(title, markdown, imageStore, hrefFrom(file)));
+      continue;
+    }
+    const known = { id: documentId, kind, ...(documentId === session.firstPage && { first: true }) };
+    const data = dataOf(session, document, content);
+    if (format === 'json') written.push({ ...known, title, ...(folder !== '' && { folder }), ...data });
+    else {
+      files[file] = bytesOf(besidePictures(markdown, own, fileOf, file));
+      // A page's file is its text.
+      const hash = kind === 'page' ? {} : { hash: markdownHashOf(markdown) };
+      extras.set(file, { data: { ...known, ...data, text: undefined }, ...hash });
+    }
   }
   if (format === 'json') {
     const space = {
@@ -230,16 +243,16 @@ export async function exportSpace(
       documents: written,
       pictures: dataUrls(pictures),
     };
-    return { name: fileNameOf(name, 'json'), blob: new Blob([json(space)], { type: types.json }) };
+    const listing = { manifest: { folders: paths.folders, documents: [] }, folderPaths: paths.folderPaths };
+    return { name: fileNameOf(name, 'json'), blob: new Blob([json(space)], { type: types.json }), listing };
   }
   if (format === 'markdown') addPictures(files, pictures);
-  addManifest(files, paths);
-  return { name: fileNameOf(name, 'zip'), blob: zipped(files) };
+  return archiveOf(name, files, paths, extras);
 }
 
 /** The whole space as JSON, made from memory alone. */
-export function exportRescue(session: SpaceSession): Promise<ExportedFile> {
+export function exportRescue(session: SpaceSession, name: string): Promise<ExportedFile> {
   const { documents } = readCatalogue(session.catalogue.document, session.firstPage);
   const listed = documents.map(entry => ({ ...entry, shown: shownTitleOf(session, entry), href: '' }));
-  return exportSpace(session, spaceNameOf(session), listed, 'json');
+  return exportSpace(session, name, listed, 'json');
 }

@@ -37,6 +37,21 @@ export const strings = {
       ),
     ],
   },
+  /** What a format cannot hold. */
+  lacks: {
+    data: t(
+      'export.lacks.data',
+      'Import brings it all back, with comments. It holds no members or guest links, so votes and bookings come back as those of guests.',
+    ),
+    text: t(
+      'export.lacks.text',
+      'It holds no comments on pages. Import makes plain pages of boards, polls and booking sheets.',
+    ),
+    rows: t(
+      'export.lacks.rows',
+      'It holds no pages or pictures, and no settings of polls and booking sheets.',
+    ),
+  },
   about: t(
     'export.about',
     'You get the current version with its attached files, without its history. To restore a space later, make a backup in Settings.',

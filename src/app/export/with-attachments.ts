@@ -3,10 +3,12 @@ import { unzipSync, Zip, ZipDeflate, ZipPassThrough } from 'fflate';
 import { fileAddresses } from '../../space/files/address.ts';
 import type { SpaceFile } from '../../space/files/space-file.ts';
 import { filesIfAny } from '../attachments/entrance.ts';
+import { listedFiles } from '../attachments/listed-files.ts';
 import { reachableBlob } from '../attachments/sources.ts';
 import { contentOf } from '../documents/by-kind.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { manifestName, manifestOf } from '../documents/manifest.ts';
 import { fileNameOf, freeName } from '../documents/markdown-files.ts';
 import { relativePath } from './export-paths.ts';
 import type { ExportedFile, Format } from './exports.ts';
@@ -82,6 +84,13 @@ export async function withAttachments(
   }
   const own = new Uint8Array(await exported.blob.arrayBuffer());
   const documents = exported.name.endsWith('.zip') ? unzipSync(own) : { [exported.name]: own };
+  const { manifest = { folders: [], documents: [] }, folderPaths } = exported.listing ?? {};
+  const folders = new Map(paths.size === 0 ? [] : listedFiles(session).map(({ id, folder }) => [id, folder]));
+  const listed = files.flatMap(({ id, name: title, type }) => {
+    const path = paths.get(id);
+    return path === undefined ? [] : { path, title, type, folder: folderPaths?.get(folders.get(id)) };
+  });
+  documents[manifestName] = new TextEncoder().encode(manifestOf({ ...manifest, files: listed }));
   const linked = (text: string, from: string): string =>
     text.replace(fileAddresses, (address, id: string) => {
       const path = paths.get(id);

@@ -55,6 +55,14 @@ export class WsExport extends LitElement {
     return isForRows(this.format) && !this.#hasRows ? 'markdown' : this.format;
   }
 
+  get #lacks(): string {
+    const format = this.#format;
+    if (isForRows(format)) return strings.lacks.rows;
+    return format === 'json' || (format === 'markdown' && this.whole)
+      ? strings.lacks.data
+      : strings.lacks.text;
+  }
+
   async #save(): Promise<void> {
     const { session, view } = this;
     const format = this.#format;
@@ -123,6 +131,7 @@ export class WsExport extends LitElement {
           </label>`;
         })}
       </fieldset>
+      <p class="quiet" aria-live="polite">${this.#lacks}</p>
       <p class="quiet">${strings.about}</p>
       <div class="choices">
         <p role="status">${this.message}</p>

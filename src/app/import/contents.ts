@@ -17,6 +17,8 @@ export const memoryBytesMax = 512 * 1024 * 1024;
 const unpackedBytesMax = 4 * 1024 * 1024 * 1024;
 /** Text with pictures in it may be this large; without them it has to fit on a page. */
 export const textBytesMax = 64 * 1024 * 1024;
+/** The JSON of a space has all its pictures. */
+export const dataBytesMax = 400 * 1024 * 1024;
 
 export type Readable = Member & { readonly kind: FileKind; readonly folder: IncomingFolder };
 
@@ -28,6 +30,8 @@ export class Contents {
   readonly leftOut: LeftOut[] = [];
   /** Those that an export names. They are created even if they are empty. */
   readonly folders: IncomingFolder[] = [];
+  /** The name of an exported space. */
+  spaceName = '';
   readonly #ask: AskEncoding;
   #unpackedBytes = 0;
 
@@ -126,12 +130,14 @@ export class Contents {
     let all = members;
     for (const file of members) {
       const root = folderOf(file.path);
-      if (file.path !== root + manifestName || file.size > textBytesMax) continue;
+      if (file.path !== root + manifestName || file.size > dataBytesMax) continue;
       const text = await bytesOf(file).then(
         bytes => new TextDecoder().decode(bytes),
         () => '',
       );
-      const manifest = readManifest(text, foldersOfPath(file.path), `${String(this.folders.length)}:${root}`);
+      const folderScope = `${String(this.folders.length)}:${root}`;
+      const manifest = readManifest(text, foldersOfPath(file.path), folderScope);
+      this.spaceName ||= manifest?.name ?? '';
       if (manifest === undefined) {
         this.leftOut.push({ path: file.path, reason: 'damaged' });
       }
@@ -142,7 +148,8 @@ export class Contents {
         const inner = member.path.slice(root.length);
         const listed = manifest.documents.get(inner);
         if (listed !== undefined) return [{ ...member, ...listed, kind: kindOfFile(inner) ?? 'text' }];
-        return [inner.startsWith('files/') ? { ...member, kind: 'attachment' } : member];
+        if (!inner.startsWith('files/')) return [{ ...member, folderScope }];
+        return [{ ...member, kind: 'attachment', attachment: manifest.files.get(inner) }];
       });
     }
     return all;

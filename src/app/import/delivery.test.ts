@@ -10,7 +10,8 @@ import { titleOf } from '../../workspace/model/titles.ts';
 import { exportDocument, type Format } from '../export/exports.ts';
 import { openSession, type TestSession } from '../testing/session.ts';
 import { documentHref } from '../session/route.ts';
-import { Delivery, revertImport, type ImportedDocument, type DeliveryOptions } from './delivery.ts';
+import { Delivery, type ImportedDocument, type DeliveryOptions } from './delivery.ts';
+import { revertImport } from './revert.ts';
 import { brought, greyDot, redDotData, samples, tables } from './exports-of-others.testing.ts';
 import type { Brought } from '../documents/incoming.ts';
 

@@ -6,10 +6,13 @@
 import type { DocumentId } from '../../base/ids.ts';
 import { fileIdIn } from '../../space/files/address.ts';
 import type { FromFile } from '../clipboard/formatted.ts';
-import { addDocument, readCatalogue, removeDocument } from '../../workspace/model/catalogue.ts';
+import { addDocument, nameSpace, readCatalogue, removeDocument } from '../../workspace/model/catalogue.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { addFolder, foldersTree, moveInto, rowsOf } from '../../workspace/model/folders.ts';
+import { addFolder, moveInto } from '../../workspace/model/folders.ts';
+import { moveFile } from '../attachments/listed-files.ts';
+import { writeThread } from '../comments/exported-threads.ts';
+import { withCards } from '../documents/incoming-board.ts';
 import { fitContent } from '../documents/list-limits.ts';
 import { addListTo } from '../documents/add-list.ts';
 import type { Layout, Rows } from '../documents/table-layout.ts';
@@ -26,7 +29,8 @@ import { FileFailure } from '../../space/files/failure.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import type { ImportResult } from '../session/storage-session.ts';
-import { pause, writeContent, writePage } from '../documents/document-writer.ts';
+import { writeContent, writePage } from '../documents/document-writer.ts';
+import { pause } from '../documents/in-pieces.ts';
 import { extensionOf } from '../documents/file-names.ts';
 import type {
   Brought,
@@ -37,6 +41,7 @@ import type {
   LeftOut,
   Reason,
   PictureInText,
+  Piece,
   Reading,
 } from '../documents/incoming.ts';
 import workerUrl from './import.worker.ts?worker&url';
@@ -112,6 +117,15 @@ const unwanted = new Set<Reason>([
 ]);
 
 type Answer = Exclude<FromWorker, { readonly type: 'read' | 'unsure' | 'html' }>;
+
+/** The first page of a new space that nobody has named, written in or joined. */
+function blankPageOf(session: SpaceSession): DocumentId | undefined {
+  const { name, documents } = readCatalogue(session.catalogue.document, session.firstPage);
+  const [only, another] = documents;
+  const isAlone = session.awaitedSince === undefined && session.status().devices.length === 0;
+  const isBlank = name === '' && another === undefined && only?.title === '' && session.page.text() === '';
+  return isAlone && isBlank && only.documentId === session.firstPage ? only.documentId : undefined;
+}
 
 export class Delivery {
   readonly #options: DeliveryOptions;
@@ -195,11 +209,13 @@ export class Delivery {
       for (const { file } of this.#options.files.filter(isBackup))
         if (file !== undefined) restored.push(await session.storage.importFile(file));
       const files = this.#options.files.filter(one => !isBackup(one));
+      const blankPage = blankPageOf(session);
       const opened = await this.#ask({
         type: 'open',
         files,
         asList: into !== undefined,
         labels,
+        blankPage,
       });
       all = opened.type === 'opened' ? opened.count : 0;
       for (const folder of opened.type === 'opened' ? opened.folders : [])
@@ -215,6 +231,7 @@ export class Delivery {
         if (performance.now() - this.#listedMs > listedTogetherMs) this.#list();
       }
       this.#list();
+      if (blankPage !== undefined && opened.type === 'opened') this.#becomeSpace(blankPage, opened.spaceName);
       const wanted = leftOut.filter(({ reason }) => !unwanted.has(reason));
       for (const [done, { path }] of wanted.entries()) {
         this.#options.onStage({ type: 'attaching', done, all: wanted.length });
@@ -243,6 +260,18 @@ export class Delivery {
       end,
       missing,
     };
+  }
+
+  /** An empty space takes the name of an exported one, and keeps no page that the export lacks. */
+  #becomeSpace(blankPage: DocumentId, name: string | undefined): void {
+    const { catalogue, page } = this.#options.session;
+    if (name === undefined) return;
+    const isLeft = page.text() === '' && this.#imported.every(({ documentId }) => documentId !== blankPage);
+    const remover = { name: this.#options.session.profile().name, wallMs: Date.now() };
+    catalogue.transact(document => {
+      if (name !== '') nameSpace(document, name);
+      if (isLeft) removeDocument(document, blankPage, remover);
+    });
   }
 
   /** A document is listed once it is written, so that nobody opens half a page. */
@@ -338,10 +367,27 @@ export class Delivery {
   async #write(incoming: IncomingDocument): Promise<void> {
     const { session } = this.#options;
     const { documentId, title, path, folder, content, flaws } = incoming;
-    if (content.kind !== 'page') return this.#writeValues(incoming, content);
+    if (content.kind !== 'page') return this.#writeValues(incoming, await this.#withNotes(content));
+    const { text, unreadable } = await this.#textOf(content.pieces);
+    await writePage(session, documentId, text);
+    for (const thread of incoming.threads ?? []) {
+      writeThread(session, documentId, thread);
+      await pause();
+    }
+    const name = pageTitle(text, content.start, title, path);
+    const all: readonly Flaw[] =
+      unreadable === 0 ? flaws : [...flaws, { type: 'pictures-unreadable', count: unreadable }];
+    const shown = name || titleOf(text.slice(0, 4000).split('\n'));
+    this.#recordImported(
+      { documentId, kind: 'page', title: name, path, folder, flaws: all, added: undefined },
+      shown,
+    );
+  }
+  /** Stores the pictures and files of a page or a note. `unreadable`: how many pictures could not be read. */
+  async #textOf(pieces: readonly Piece[]): Promise<{ readonly text: string; readonly unreadable: number }> {
     const parts: string[] = [];
     let unreadable = 0;
-    for (const piece of content.pieces) {
+    for (const piece of pieces) {
       if (typeof piece === 'string') {
         parts.push(piece);
         continue;
@@ -359,16 +405,14 @@ export class Delivery {
       } else if (fileIdIn(first) === undefined) parts.push(linesOf(piece.label, addresses));
       else parts.push(`[${piece.label || labels.file}](${first})`);
     }
-    const text = parts.join('');
-    await writePage(session, documentId, text);
-    const name = pageTitle(text, content.start, title, path);
-    const all: readonly Flaw[] =
-      unreadable === 0 ? flaws : [...flaws, { type: 'pictures-unreadable', count: unreadable }];
-    const shown = name || titleOf(text.slice(0, 4000).split('\n'));
-    this.#recordImported(
-      { documentId, kind: 'page', title: name, path, folder, flaws: all, added: undefined },
-      shown,
-    );
+    return { text: parts.join(''), unreadable };
+  }
+  async #withNotes(content: Exclude<Content, { kind: 'page' }>): Promise<typeof content> {
+    if (content.kind !== 'board') return content;
+    const notes = new Map<unknown, string>();
+    for (const card of content.columns.flatMap(({ cards }) => cards))
+      if (card.notePieces !== undefined) notes.set(card, (await this.#textOf(card.notePieces)).text);
+    return withCards(content, card => ({ ...card, note: notes.get(card) ?? card.note }));
   }
   /** `shown`: what the list calls it. */
   #recordImported(imported: ImportedDocument, shown: string): void {
@@ -386,7 +430,17 @@ export class Delivery {
     const answer = await this.#ask({ type: 'file', source: path });
     if (answer.type !== 'file' || answer.file === undefined) return { reason: 'unreadable' };
     if (typeof answer.file === 'string') return { reason: answer.file };
-    return this.#addFile(answer.file, path.slice(path.lastIndexOf('/') + 1));
+    const { session } = this.#options;
+    const {
+      name = path.slice(path.lastIndexOf('/') + 1),
+      type = answer.file.type,
+      folder = [],
+    } = answer.listed ?? {};
+    const added = await this.#addFile(answer.file.slice(0, answer.file.size, type), name);
+    const id = 'address' in added ? fileIdIn(added.address) : undefined;
+    const parent = this.#folders.get(folder.at(-1)?.key ?? '');
+    if (id !== undefined && parent !== undefined) moveFile(session, id, keyOf(parent));
+    return added;
   }
   async #addFile(
     file: Blob,
@@ -422,24 +476,4 @@ export class Delivery {
     this.#stored.set(source, addresses);
     return addresses;
   }
-}
-
-/** Deletes what was imported, and its folders that are then empty. The documents can be restored. */
-export function revertImport(
-  session: Pick<SpaceSession, 'catalogue' | 'firstPage' | 'profile'>,
-  { documents: became, folders }: Outcome,
-): void {
-  const remover = { name: session.profile().name, wallMs: Date.now() };
-  session.catalogue.transact(catalogue => {
-    for (const { documentId, added } of became)
-      if (added === undefined) removeDocument(catalogue, documentId, remover);
-    const rows = rowsOf(catalogue, readCatalogue(catalogue, session.firstPage).documents);
-    const imported = new Set(folders.map(keyOf));
-    const inUse = new Set<string | undefined>();
-    // Backwards, so that a folder comes after all that is in it.
-    for (const { folder, parent } of rows.toReversed())
-      if (folder !== undefined && imported.has(folder.key) && !inUse.has(folder.key))
-        catalogue.tree(foldersTree).delete(folder.id);
-      else inUse.add(parent?.key);
-  });
 }

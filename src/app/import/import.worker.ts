@@ -22,6 +22,7 @@ async function receive(message: ToWorker): Promise<void> {
       parcel = new Parcel({
         asList: message.asList,
         attaches: true,
+        blankPage: message.blankPage,
         labels: message.labels,
         progress: (done, all) => send({ type: 'read', done, all }),
         ask: (path, readings) => {
@@ -35,7 +36,7 @@ async function receive(message: ToWorker): Promise<void> {
       });
       await parcel.open(message.files);
       documents = parcel.documents();
-      send({ type: 'opened', count: parcel.count, folders: parcel.folders });
+      send({ type: 'opened', count: parcel.count, folders: parcel.folders, spaceName: parcel.spaceName });
       return;
     case 'encoding':
       answered(message.encoding);
@@ -53,7 +54,11 @@ async function receive(message: ToWorker): Promise<void> {
       send({ type: 'picture', picture: await parcel?.picture(message.source) });
       return;
     case 'file':
-      send({ type: 'file', file: await parcel?.file(message.source).catch(reasonOf) });
+      send({
+        type: 'file',
+        file: await parcel?.file(message.source).catch(reasonOf),
+        listed: parcel?.attachment(message.source),
+      });
       return;
     default:
       assertNever(message);

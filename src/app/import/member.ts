@@ -1,5 +1,6 @@
 /** A file to import: a single one, or a member of an archive. */
-import type { Flaw, IncomingFolder, Reason } from '../documents/incoming.ts';
+import type { Flaw, IncomingFolder, ListedAttachment, Reason } from '../documents/incoming.ts';
+import type { Values } from '../documents/json-values.ts';
 import type { FileKind } from './file-kinds.ts';
 
 export interface Member {
@@ -19,6 +20,11 @@ export interface Member {
   readonly flaws?: readonly Flaw[];
   /** Its position in one of Peerloom's own exports, whose text is not reinterpreted. */
   readonly exportedAt?: number;
+  /** What the export's manifest has of it. */
+  readonly exported?: { readonly data: Values; readonly hash: string };
+  readonly attachment?: ListedAttachment | undefined;
+  /** Makes the keys of that manifest's folders unique. */
+  readonly folderScope?: string;
 }
 
 /** A file cannot be imported, for a reason that the summary explains. */

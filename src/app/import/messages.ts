@@ -1,7 +1,8 @@
 /** The messages between the main thread and the import Worker. */
+import type { DocumentId } from '../../base/ids.ts';
 import type { FromFile } from '../clipboard/formatted.ts';
 import type { Brought, IncomingDocument, IncomingFolder, LeftOut, Reason } from '../documents/incoming.ts';
-import type { Reading } from '../documents/incoming.ts';
+import type { ListedAttachment, Reading } from '../documents/incoming.ts';
 import type { Labels } from './label-strings.ts';
 
 export type ToWorker =
@@ -10,6 +11,7 @@ export type ToWorker =
       readonly files: readonly Brought[];
       readonly asList: boolean;
       readonly labels: Labels;
+      readonly blankPage: DocumentId | undefined;
     }
   | { readonly type: 'encoding'; readonly encoding: string | undefined }
   | { readonly type: 'markdown'; readonly page: FromFile | undefined }
@@ -22,8 +24,17 @@ export type FromWorker =
   /** Only the page can parse it. */
   | { readonly type: 'html'; readonly html: string }
   /** All files are read; `count` documents will come of them. */
-  | { readonly type: 'opened'; readonly count: number; readonly folders: readonly IncomingFolder[] }
+  | {
+      readonly type: 'opened';
+      readonly count: number;
+      readonly folders: readonly IncomingFolder[];
+      readonly spaceName: string | undefined;
+    }
   | { readonly type: 'document'; readonly document: IncomingDocument }
   | { readonly type: 'picture'; readonly picture: Blob | undefined }
-  | { readonly type: 'file'; readonly file: Blob | Reason | undefined }
+  | {
+      readonly type: 'file';
+      readonly file: Blob | Reason | undefined;
+      readonly listed: ListedAttachment | undefined;
+    }
   | { readonly type: 'end'; readonly leftOut: readonly LeftOut[] };

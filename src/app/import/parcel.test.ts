@@ -67,7 +67,7 @@ test('pictures in the text itself are pictures', async () => {
   expect([picture?.type, picture?.size]).toEqual(['image/png', atob(redDotData).length]);
 });
 
-test('what Peerloom exported as JSON comes back, votes and bookings as text', async () => {
+test('what Peerloom exported as JSON comes back, with its votes and bookings', async () => {
   const id = 'ab'.repeat(16);
   const space = {
     peerloom: 'space',
@@ -107,17 +107,29 @@ test('what Peerloom exported as JSON comes back, votes and bookings as text', as
     'page Plan',
     'board Boat',
     'poll When?',
-    'page When?: votes',
     'bookings Van',
-    'page Van: bookings',
   ]);
-  const [plan, boat, , votes, , bookings] = documents;
+  const [plan, boat, poll, sheet] = documents;
   expect(textOf([plan!], '')).toBe(
     `# Plan\n\n{x|data:image/png;base64,${redDotData}} [Boat](peerloom:${boat!.documentId})`,
   );
-  expect(textOf([votes!], '')).toBe('# When?: votes\n\n- Fri: Ana, Bo\n');
-  expect(textOf([bookings!], '')).toBe('# Van: bookings\n\n- Seat: 2 Bo\n');
+  expect(poll?.content).toMatchObject({ voters: [{ name: 'Ana' }, { name: 'Bo' }] });
+  expect(sheet?.content).toMatchObject({ slots: [{ requests: [{ name: 'Bo', place: 2 }] }] });
   expect(left).toEqual({ 'Harbour.json': 'newer-version' });
+});
+
+test('more votes than a poll has guests come back as text', async () => {
+  const votes = Array.from({ length: 251 }, (_, n) => `N${String(n)}`);
+  const poll = {
+    peerloom: 'document',
+    version: 1,
+    kind: 'poll',
+    title: 'When?',
+    answers: [{ title: 'Fri', votes }],
+  };
+  const { documents } = await opened([brought('When.json', JSON.stringify(poll))]);
+  expect(documents[0]?.flaws).toEqual([{ type: 'as-text', what: 'votes' }]);
+  expect(textOf([documents[1]!], '')).toBe(`# When?: votes\n\n- Fri: ${votes.join(', ')}\n`);
 });
 
 describe('hostile files', () => {

@@ -7,13 +7,14 @@ import { escapeInline } from '../../space/pages/escape.ts';
 import { cleanPath, isBeside, titleOfFile } from '../documents/file-names.ts';
 import type {
   Brought,
-  Content,
+  IncomingCard,
   IncomingDocument,
   IncomingFolder,
   LeftOut,
+  ListedAttachment,
   Piece,
 } from '../documents/incoming.ts';
-import { withNotes } from '../documents/incoming-board.ts';
+import { withCards } from '../documents/incoming-board.ts';
 import { pictureInUrl } from '../images/data-url.ts';
 import { Contents, memoryBytesMax } from './contents.ts';
 import { FileNames } from './file-names.ts';
@@ -30,6 +31,8 @@ export interface ParcelOptions extends ReaderOptions {
   readonly progress: (done: number, all: number) => void;
   /** Files that cannot be read as documents will be attached, so pages may link to them. */
   readonly attaches?: boolean;
+  /** The first page of a space that is still empty. An exported space's first page takes its place. */
+  readonly blankPage?: DocumentId | undefined;
   readonly random?: () => Uint8Array;
 }
 
@@ -45,6 +48,8 @@ export class Parcel {
   /** By path: the first document of each file. */
   readonly #ids = new Map<string, DocumentId>();
   readonly #shown = new Set<string>();
+  /** The paths of the pictures in a Markdown export, by their ids there. */
+  readonly #pictureFiles = new Map<string, string>();
   #names = new FileNames([]);
 
   constructor(options: ParcelOptions) {
@@ -59,6 +64,13 @@ export class Parcel {
   /** Those to create even if no document is in them. */
   get folders(): readonly IncomingFolder[] {
     return this.#contents.folders;
+  }
+  /** Undefined unless a whole space was exported. One without a name is exported under that of its first document. */
+  get spaceName(): string | undefined {
+    const { spaceName } = this.#contents;
+    const first = this.#read.find(({ isFirst }) => isFirst) ?? this.#read[0];
+    if (spaceName === '' || first === undefined) return undefined;
+    return first.title === spaceName ? '' : spaceName;
   }
   get count(): number {
     return this.#read.length;
@@ -87,6 +99,10 @@ export class Parcel {
       const twin = reason === 'twin-table' ? this.#ids.get(twinOf(path)) : undefined;
       if (twin !== undefined) this.#ids.set(path, twin);
     }
+    for (const path of this.#pictures()) {
+      const [, id] = /(?:^|\/)pictures\/([0-9a-f]{32})\.\w+$/.exec(path) ?? [];
+      if (id !== undefined) this.#pictureFiles.set(id, path);
+    }
     const others = this.#options.attaches === true ? this.#contents.others.keys() : [];
     this.#names = new FileNames([...this.#ids.keys(), ...this.#pictures(), ...others]);
     for (const { path, title, content } of this.#read)
@@ -97,6 +113,7 @@ export class Parcel {
     const { readable } = this.#contents;
     const all = readable.size - this.#pictures().length;
     let [done, bytes] = [0, 0];
+    let { blankPage } = this.#options;
     // A text that turns out to be an archive adds its files while this runs.
     for (const member of readable.values()) {
       if (member.kind === 'picture') continue;
@@ -104,8 +121,13 @@ export class Parcel {
       try {
         if (readable.has(twinOf(member.path))) throw new Refusal('twin-table');
         if (bytes > memoryBytesMax) throw new Refusal('too-many');
-        for (const read of await this.#reader.read(member))
-          this.#read.push({ ...read, documentId: this.#newId() });
+        for (const read of await this.#reader.read(member)) {
+          this.#read.push({
+            ...read,
+            documentId: (read.isFirst === true ? blankPage : undefined) ?? this.#newId(),
+          });
+          if (read.isFirst === true) blankPage = undefined;
+        }
         bytes += member.size;
       } catch (error) {
         this.#contents.setAside(member, reasonOf(error));
@@ -139,18 +161,35 @@ export class Parcel {
     const { documentId, title, path, folder, content, flaws } = read;
     const named = { documentId, title, path, folder, flaws };
     const targets = this.#targets(read);
-    if (typeof content !== 'string') return { ...named, content: withLinks(content, targets) };
+    if (typeof content !== 'string')
+      return {
+        ...named,
+        content: content.kind === 'board' ? withCards(content, card => this.#card(card, targets)) : content,
+      };
     const { end: start, title: declared } = frontMatterOf(content);
     const { pieces, lost } = refer(content, start, targets);
-    for (const piece of pieces)
-      if (typeof piece !== 'string' && piece.isFile !== true) this.#shown.add(piece.source);
+    this.#noteShown(pieces);
     return {
       ...named,
       title: title || declared,
       content: { kind: 'page', pieces, start },
+      ...(read.threads && { threads: read.threads }),
       flaws:
         lost > 0 && read.exportedId === undefined ? [...flaws, { type: 'lost-links', count: lost }] : flaws,
     };
+  }
+
+  /** A note has links, pictures and files as a page does. */
+  #card(card: IncomingCard, targets: Targets): IncomingCard {
+    if (!card.note.includes('[')) return card;
+    const { pieces } = refer(card.note, 0, targets);
+    this.#noteShown(pieces);
+    const note = pieces.map(piece => (typeof piece === 'string' ? piece : piece.instead)).join('');
+    return { ...card, note, ...(pieces.some(piece => typeof piece !== 'string') && { notePieces: pieces }) };
+  }
+  #noteShown(pieces: readonly Piece[]): void {
+    for (const piece of pieces)
+      if (typeof piece !== 'string' && piece.isFile !== true) this.#shown.add(piece.source);
   }
 
   #targets({ path, exportedId }: Read): Targets {
@@ -175,7 +214,7 @@ export class Parcel {
   /** Older exports do not say which id a document had; a link to it has its name. */
   #exportedTarget(address: string, label: string, from: string): Target | undefined {
     const [, id = ''] = /^<?peerloom:([0-9a-f]{32})>?$/.exec(address) ?? [];
-    const picture = this.#reader.exportedPictures.get(id);
+    const picture = this.#reader.exportedPictures.get(id) ?? this.#pictureFiles.get(id);
     if (picture !== undefined) return { picture };
     if (id === '') return isBeside(address) ? this.#target(this.#names.linked(address, from)) : undefined;
     const name = label.replace(/\\(.)/g, '$1');
@@ -189,6 +228,10 @@ export class Parcel {
   file(path: string): Promise<Blob> {
     const member = this.#contents.others.get(path) ?? this.#contents.readable.get(path);
     return member === undefined ? Promise.reject(new Refusal('unreadable')) : this.#contents.read(member);
+  }
+
+  attachment(path: string): ListedAttachment | undefined {
+    return this.#contents.others.get(path)?.attachment;
   }
 
   /** `source`: as a page names it. Undefined: the file is gone, damaged or far too large. */
@@ -207,14 +250,6 @@ export class Parcel {
       return undefined;
     }
   }
-}
-
-/** The notes of cards link to pages too. Their pictures and files are attached to the space. */
-function withLinks(content: Content, targets: Targets): Content {
-  const written = (piece: Piece): string => (typeof piece === 'string' ? piece : piece.instead);
-  const linked = (note: string): string =>
-    note.includes('[') ? refer(note, 0, targets).pieces.map(written).join('') : note;
-  return withNotes(content, linked);
 }
 
 /** Notion writes each table twice: as it is shown, and with all its columns. */

@@ -1,16 +1,16 @@
 /** Reads one file into the documents that it holds. Their links are resolved later, by `Parcel`. */
 import { asTyped } from '../../workspace/text/stored-text.ts';
 import { pictureAddress } from '../clipboard/clip.ts';
-import { readExported } from '../documents/exported-data.ts';
+import { readDocument, readExported, type ExportedDocument } from '../documents/exported-data.ts';
 import { titleOfFile } from '../documents/file-names.ts';
 import type { AskEncoding, Content, Flaw, IncomingFolder } from '../documents/incoming.ts';
-import { valuesOf } from '../documents/json-values.ts';
+import { textOf, valuesOf } from '../documents/json-values.ts';
 import { columnsMax, readText, rowsMax, rowsOfFile, type List } from '../documents/list.ts';
-import { foldersIn } from '../documents/manifest.ts';
+import { foldersIn, markdownHashOf } from '../documents/manifest.ts';
 import { pageLengthMax } from '../documents/markdown-files.ts';
 import { headerRowMax } from '../documents/table-layout.ts';
 import type { ParsedRows } from '../documents/table-rows.ts';
-import { textBytesMax, type Contents, type Readable } from './contents.ts';
+import { dataBytesMax, textBytesMax, type Contents, type Readable } from './contents.ts';
 import { isKanban, readKanban } from './formats/kanban.ts';
 import type { Labels } from './label-strings.ts';
 import { isTrello, readTrello } from './formats/trello.ts';
@@ -27,7 +27,7 @@ export interface ReaderOptions {
   readonly asList?: boolean;
 }
 
-export interface Read {
+export interface Read extends Pick<ExportedDocument, 'threads' | 'isFirst'> {
   readonly path: string;
   /** Empty: a page that is named by its text or its file. */
   readonly title: string;
@@ -61,7 +61,8 @@ export class Reader {
   /** Rejects with a `Refusal`, or with the error of a parser. */
   async read(member: Readable): Promise<readonly Read[]> {
     const { path, kind, folder, title = '', flaws = [], exportedAt } = member;
-    if (member.size > textBytesMax) throw new Refusal(kind === 'text' ? 'too-long' : 'too-large');
+    if (member.size > (kind === 'data' ? dataBytesMax : textBytesMax))
+      throw new Refusal(kind === 'text' ? 'too-long' : 'too-large');
     const bytes = await bytesOf(member);
     const header = { path, title, folder, flaws };
     if (kind === 'word') {
@@ -78,13 +79,14 @@ export class Reader {
     }
     const { text, isDamaged } = await this.#decode(member, bytes);
     const decoded = withFlaws(header, isDamaged ? [{ type: 'damaged-letters' }] : []);
-    if (kind === 'data') return this.#data(decoded, text);
+    if (kind === 'data') return this.#data(decoded, text, member.folderScope);
     if (kind === 'html') return [await this.#webPage(decoded, text, member.frontMatter)];
     if (kind === 'table') return [tableOf(decoded, rowsOfFile(text))];
     if (this.#options.asList === true) {
       const read = readText(text);
       return ['rows' in read ? tableOf(decoded, read) : listOf(decoded, read)];
     }
+    if (member.exported !== undefined) return exportedMarkdown(decoded, text, member.exported);
     if (exportedAt === undefined && isKanban(text))
       return [{ ...decoded, title: title || titleOfFile(path), ...readKanban(text) }];
     // A Markdown file means what Markdown says. A text file was typed without it in mind.
@@ -126,7 +128,7 @@ export class Reader {
     );
   }
 
-  #data(header: Header, text: string): readonly Read[] {
+  #data(header: Header, text: string, folderScope = header.path): readonly Read[] {
     if (!/^\s*[{[]/.test(text)) throw new Refusal('foreign-data');
     const json = valuesOf(JSON.parse(text));
     if (isTrello(json)) {
@@ -137,7 +139,8 @@ export class Reader {
     if (!exported.ok) throw new Refusal(exported.reason);
     for (const [id, address] of exported.pictures) this.exportedPictures.set(id, address);
     if (exported.unknown > 0) this.#contents.leftOut.push({ path: header.path, reason: 'newer-version' });
-    const folders = foldersIn(json.folders, header.folder, header.path);
+    const folders = foldersIn(json.folders, header.folder, folderScope);
+    this.#contents.spaceName ||= textOf(json.name);
     for (const folder of folders.values()) this.#contents.folders.push(folder);
     return exported.documents.map(({ id, folder, ...document }) => ({
       ...document,
@@ -146,6 +149,22 @@ export class Reader {
       exportedId: id,
     }));
   }
+}
+
+/** A board, a poll or a sheet comes from its data. If its file was edited, that becomes a page beside it. */
+function exportedMarkdown(
+  header: Header,
+  text: string,
+  { data, hash }: NonNullable<Readable['exported']>,
+): Read[] {
+  const documents = readDocument({ ...data, title: header.title, text }).map(
+    ({ id, folder: _, content, ...document }): Read => {
+      const named = { ...header, ...document, flaws: [...header.flaws, ...document.flaws], exportedId: id };
+      return typeof content === 'string' ? pageOf(named, content) : { ...named, content };
+    },
+  );
+  const isWhole = documents.length > 0 && (data.kind === 'page' || hash === markdownHashOf(text));
+  return isWhole ? documents : [...documents, pageOf(header, text)];
 }
 
 function pageOf(header: Header, text: string): Read {

@@ -175,11 +175,11 @@ export function flawSentence(flaw: Flaw): string {
       return flaw.what === 'votes'
         ? t(
             'intake.flaw.votesAsText',
-            'Nobody can vote for others, so the earlier votes are on a page of their own.',
+            'There are too many votes to enter again, so they are on a page of their own.',
           )
         : t(
             'intake.flaw.bookingsAsText',
-            'Nobody can book for others, so the earlier bookings are on a page of their own.',
+            'There are too many bookings to enter again, so they are on a page of their own.',
           );
     default:
       return assertNever(flaw);

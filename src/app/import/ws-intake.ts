@@ -12,15 +12,9 @@ import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
 import { documentHref } from '../session/route.ts';
-import {
-  Delivery,
-  revertImport,
-  type ImportedDocument,
-  type OpenList,
-  type Outcome,
-  type Stage,
-} from './delivery.ts';
+import { Delivery, type ImportedDocument, type OpenList, type Outcome, type Stage } from './delivery.ts';
 import type { BroughtFiles } from './entrance.ts';
+import { revertImport } from './revert.ts';
 import { kindOfFile } from './file-kinds.ts';
 import { extensionOf } from '../documents/file-names.ts';
 import { filesIn } from './folders.ts';

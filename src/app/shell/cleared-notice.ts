@@ -5,6 +5,7 @@ import { saveFile } from '../../ui/save-file.ts';
 import { load, preload } from '../chunks.ts';
 import { noticeBeside, type Notice } from '../safety/ws-notice.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { spaceNameOf } from '../settings/space-name.ts';
 import { clearedStrings as strings } from './browser-strings.ts';
 
 /** `beside`: an element of the space's frame. */
@@ -28,7 +29,7 @@ export function watchClearing(session: SpaceSession, runtime: SpaceRuntime, besi
   const save = async (): Promise<void> => {
     // The documents are in memory, whereas a backup needs the whole log.
     const saved = await runtime.jobs.attempt('exporting the space', async () => {
-      const { name, blob } = await (await load.exportFiles()).exportRescue(session);
+      const { name, blob } = await (await load.exportFiles()).exportRescue(session, spaceNameOf(session));
       saveFile(name, blob);
     });
     if (!saved.ok || !isRefilled) show(!saved.ok);

@@ -191,9 +191,10 @@ export class TestSession extends LocalSession {
   }
 }
 
-/** Opens a space with `text` on its first page. It is closed when the test ends. */
-export async function openSession(text = ''): Promise<TestSession> {
-  const { runtime, context } = await openRuntime(ownDeviceKey, { name: 'Yoko', colour: 1 });
+/** Opens a space with `text` on its first page. It is closed when the test ends. `device`: for another one. */
+export async function openSession(text = '', device?: number): Promise<TestSession> {
+  const deviceKey = device === undefined ? ownDeviceKey : ownDeviceKey.with(1, device);
+  const { runtime, context } = await openRuntime(deviceKey, { name: 'Yoko', colour: 1 });
   const session = new TestSession(runtime, context);
   onTestFinished(async () => {
     await runtime.stop();

@@ -84,6 +84,10 @@ export function changeReplyFor(target: Answerable, entry: Entry, guest: Guest, r
 export const enteredAs = (document: Answerable['document'], name: string): Guest | undefined =>
   readGuests(document).find(guest => guest.enteredBy !== undefined && isSameName(guest.name, name));
 
+/** As a new guest, whatever their name. */
+export const answerAs = (target: Answerable, entry: Entry, replies: GuestAnswer['replies']): boolean =>
+  enter(target, entry, { replies, requests: [] }) !== undefined;
+
 /** Replaces what a member has entered under this name before. */
 export const answerFor = (target: Answerable, entry: Entry, replies: GuestAnswer['replies']): boolean =>
   enter(target, entry, { replies, requests: [] }, enteredAs(target.document, entry.name)) !== undefined;

@@ -1,9 +1,18 @@
 /** The content operations of a booking sheet (../kind.ts): creating, copying, exporting and searching it. */
 import type { DocumentId } from '../../../base/ids.ts';
-import { setOfflineSignUp } from '../../../services/bookings/held-tickets.ts';
+import { hasOfflineSignUp, setOfflineSignUp } from '../../../services/bookings/held-tickets.ts';
 import { limitOf } from '../../../services/bookings/sheet-rules.ts';
-import { questionOf, sharedLaterQuestionKey, sharedQuestionKey } from '../../../services/bookings/sign-up.ts';
+import { singleAttemptOf } from '../../../services/bookings/waiting-list.ts';
+import {
+  closingOf,
+  earlierQuestionOf,
+  questionOf,
+  sharedLaterQuestionKey,
+  sharedQuestionKey,
+  sharesReplies,
+} from '../../../services/bookings/sign-up.ts';
 import { replyReader } from '../../../guests/members/guest-requests.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import { viewerZone } from '../../../base/time-span.ts';
 import { descriptionOf } from '../../../workspace/model/description.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
@@ -113,6 +122,21 @@ export function asTables(session: ContentSession, documentId: DocumentId): reado
 export function asJson(session: ContentSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
   const sheet = sheetOf(session, documentId);
   const factsOf = factsOn(session, documentId, sheet);
+  const { document } = session.valuesOf(documentId);
+  const replyTo = replyReader(document);
+  const replies = groupBy(
+    [...sheet.requests.filter(one => isOpen(one, session.group)), ...waitersOn(session, documentId)].flatMap(
+      ({ name, who, resource }) => {
+        const reply = replyTo(singleAttemptOf(name) ?? name);
+        const earlier = earlierQuestionOf(document, reply);
+        const value = { name: who, text: reply.text, shared: reply.isShared };
+        return reply.text === ''
+          ? []
+          : { resource, value: { ...value, ...(earlier !== undefined && { question: earlier }) } };
+      },
+    ),
+    ({ resource }) => resource,
+  );
   const bookings = requestsOf(sheet, session.group).map(({ slot, requests: bookingRequests }) => {
     const { title, kind, places } = slot;
     const takings = takingsOf(session.group, sheet, slot);
@@ -138,10 +162,21 @@ export function asJson(session: ContentSession, documentId: DocumentId): Readonl
       ...open,
       ...(requested.length > 0 && !session.isReader && { requested }),
       ...(waiting.length > 0 && { waiting }),
+      ...(replies.has(slot.resource) && { replies: replies.get(slot.resource)?.map(({ value }) => value) }),
+      ...(slot.pool && { pooled: true }),
     };
   });
-  const description = descriptionOf(session.valuesOf(documentId).document);
-  return { bookings, ...(description && { description }) };
+  const description = descriptionOf(document);
+  const question = questionOf(document);
+  const limit = limitOf(document);
+  return {
+    bookings,
+    ...(description && { description }),
+    ...(question && { question, sharesReplies: sharesReplies(document) }),
+    ...(limit > 0 && { limit }),
+    ...(hasOfflineSignUp(document) && { offlineSignUp: true }),
+    ...(closingOf(document) && { closed: true }),
+  };
 }
 
 export function partsOf(session: ContentSession, documentId: DocumentId): Part[] {

@@ -9,7 +9,7 @@ import { addAnswer, readPoll, setSeveral } from '../../../workspace/model/poll.t
 import { resourcesUsed } from '../../../workspace/model/sheet.ts';
 import type { DocumentsSession } from '../../session/space-session.ts';
 import { strings as sheetStrings } from '../bookings/strings.ts';
-import { addAll, type Progress } from '../document-writer.ts';
+import { addAll, type Progress } from '../in-pieces.ts';
 import type { IncomingSlot } from '../incoming.ts';
 import type { ListItem } from '../list.ts';
 import { strings } from './strings.ts';

@@ -343,3 +343,20 @@ test('Import attaches what it cannot read, and Export and a backup include it or
   const again = await exportAll(bo);
   expect(hashOf(again['files/Budget.xlsx'] ?? new Uint8Array())).toBe(hashOf(budget.buffer));
 });
+
+test('a file follows text that is pasted into another space @rest', async ({ browser, server }) => {
+  const context = await browser.newContext({ permissions: ['clipboard-read', 'clipboard-write'] });
+  const ana = await Writer.open(context, server.url, 'Ana');
+  const { page } = ana;
+  const report = sample('Report.pdf', 300_000);
+  await ana.type('Minutes');
+  await attach(ana, report);
+  await has(ana, report.name);
+  await page.getByRole('textbox', { name: 'Page', exact: true }).press('ControlOrMeta+a');
+  await page.keyboard.press('ControlOrMeta+c');
+  await page.getByRole('link', { name: 'Spaces', exact: true }).click();
+  await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: /^New space/ }).click()]);
+  await ana.loaded();
+  await page.getByRole('textbox', { name: 'Page', exact: true }).press('ControlOrMeta+v');
+  await downloads(ana, report);
+});

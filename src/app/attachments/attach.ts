@@ -1,6 +1,7 @@
 /** Adds files to the space, and links to them from a text. */
 import { fileLinkOf } from '../../space/files/address.ts';
 import type { PageSession } from '../session/document-session.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 import { additionsOf } from './additions.ts';
 import { sessionAround } from './open-files.ts';
 
@@ -12,6 +13,13 @@ export interface AttachTarget {
   readonly after: ReturnType<PageSession['anchorOf']> | undefined;
 }
 
+export function showAdditions(session: SpaceSession): void {
+  if (document.querySelector('ws-adding') === null)
+    document.body.append(
+      Object.assign(document.createElement('ws-adding'), { session, className: 'floating' }),
+    );
+}
+
 /** The links are written even if the editor has been closed meanwhile. Each has a line of its own.
  * Resolves with where the last one ends. */
 export async function attach(
@@ -20,10 +28,7 @@ export async function attach(
 ): Promise<number | undefined> {
   const session = sessionAround(from);
   if (session === undefined) return undefined;
-  if (document.querySelector('ws-adding') === null)
-    document.body.append(
-      Object.assign(document.createElement('ws-adding'), { session, className: 'floating' }),
-    );
+  showAdditions(session);
   let anchor = after;
   for (const added of chosen.map(content => additionsOf(session).add(content))) {
     const file = await added;

@@ -5,5 +5,6 @@ import './ws-file.ts';
 export { tabFileEngine } from '../../space/tab/tab-files.ts';
 export { attach } from './attach.ts';
 export { filesOf } from './open-files.ts';
+export { bringFiles } from './pasted-files.ts';
 export { onlyCopiesWarning } from './strings.ts';
 export { showFiles } from './ws-files.ts';

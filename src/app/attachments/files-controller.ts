@@ -6,7 +6,7 @@ import type { ContentSession, SpaceSession } from '../session/space-session.ts';
 import { sessionAround } from './open-files.ts';
 
 export class FilesController {
-  session: (ContentSession & Pick<SpaceSession, 'files'>) | undefined;
+  session: (ContentSession & Pick<SpaceSession, 'files' | 'mailbox'>) | undefined;
   files: Files | undefined;
   readonly #host: ReactiveControllerHost & HTMLElement;
   #unsubscribe: (() => void) | undefined;
@@ -22,7 +22,16 @@ export class FilesController {
     this.session?.files().then(files => {
       if (!host.isConnected) return;
       this.#unsubscribe?.();
-      this.#unsubscribe = files.subscribe(() => keysFirst(() => host.requestUpdate()));
+      const update = (): void => keysFirst(() => host.requestUpdate());
+      let served = this.session?.mailbox?.status;
+      const ends = [
+        files.subscribe(update),
+        this.session?.subscribe(() => {
+          if (served !== this.session?.mailbox?.status) update();
+          served = this.session?.mailbox?.status;
+        }),
+      ];
+      this.#unsubscribe = () => ends.forEach(end => end?.());
       this.files = files;
       host.requestUpdate();
     }, console.error);

@@ -70,7 +70,15 @@ export const strings = {
   copyLink: t('files.copyLink', 'Copy link for a page'),
   copied: t('files.copied', 'Copied. Paste it on a page or a card.'),
   moreFor: (name: string): string => t('files.moreFor', '{name}: more', { name }),
-  unlisted: t('files.unlisted', 'Not here yet'),
+  unlisted: t('files.unlisted', 'Not among this space’s files. If it’s from another space, attach it again.'),
+  notBrought: (names: readonly string[]): string =>
+    t(
+      'files.notBrought',
+      'This device doesn’t have {names}. Download from the other space, and attach again.',
+      {
+        names: listOf(names.map(quoted)),
+      },
+    ),
   checking: t('files.checking', 'Checking…'),
   asking: t('files.asking', 'Asking other devices to confirm their copies…'),
   cannotPlay: t('files.cannotPlay', 'This browser can’t show it. Download it instead.'),
@@ -99,7 +107,10 @@ const deviceName = (session: PeopleSession, device: string): string => {
 export function copiesSentence(
   session: PeopleSession,
   { holders, needed, isSafe, keptFor, silentHolders }: FileStatus,
+  isOnServer: boolean,
 ): string {
+  if (isOnServer && !isSafe && !holders.some(({ isSelf, isReachable }) => isSelf || isReachable))
+    return t('files.status.onServer', 'Available from the server');
   const silent =
     silentHolders.length === 0
       ? ''
@@ -136,7 +147,7 @@ export function copiesSentence(
 }
 
 /** What happens on this device; empty if nothing does. */
-export function transferSentence({ size }: SpaceFile, status: FileStatus): string {
+export function transferSentence({ size }: SpaceFile, status: FileStatus, isOnServer: boolean): string {
   const { local, receivedBytes, secondsLeft, isRelayed, isRepairing, holders } = status;
   if (local === 'no-room') return t('files.transfer.noRoom', 'There is no room for it on this device.');
   if (local !== 'fetching' && local !== 'waiting') return '';
@@ -148,7 +159,7 @@ export function transferSentence({ size }: SpaceFile, status: FileStatus): strin
     size: bytesOf(size),
   });
   if (local === 'waiting')
-    return `${damage}${holders.some(({ isReachable }) => isReachable) ? t('files.transfer.queued', 'Waiting for its turn') : t('files.transfer.noHolder', 'Waiting for a device that has it')}${receivedBytes > 0 ? `, ${done}` : ''}`;
+    return `${damage}${isOnServer || holders.some(({ isReachable }) => isReachable) ? t('files.transfer.queued', 'Waiting for its turn') : t('files.transfer.noHolder', 'Waiting for a device that has it')}${receivedBytes > 0 ? `, ${done}` : ''}`;
   const left = secondsLeft === undefined ? '' : `, ${strings.left(secondsLeft)}`;
   return `${damage}${done}${left}${isRelayed ? `. ${t('files.transfer.relayed', 'Slow, because it goes through the server')}` : ''}`;
 }

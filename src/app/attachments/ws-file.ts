@@ -11,6 +11,7 @@ import type { MenuItem } from '../../ui/ws-menu.ts';
 import '../../ui/ws-menu.ts';
 import { FilesController } from './files-controller.ts';
 import { mediaOf, typed } from './media.ts';
+import { isOnServer } from './sources.ts';
 import {
   copiesSentence,
   deletedSentence,
@@ -175,9 +176,10 @@ export class WsFile extends LitElement {
         </div>
       </div>`;
     const { status } = file;
-    const tone = status.isSafe ? 'safe' : status.holders.length === 0 ? 'broken' : 'waiting';
+    const isServed = isOnServer(session, file);
+    const tone = status.isSafe ? 'safe' : status.holders.length === 0 && !isServed ? 'broken' : 'waiting';
     const isChecking = this.waiting !== undefined && status.local === 'here' && this.url === undefined;
-    const transfer = isChecking ? strings.checking : transferSentence(file, status);
+    const transfer = isChecking ? strings.checking : transferSentence(file, status, isServed);
     return html`<div class="file" role="group" aria-label=${file.name}>
       ${this.#player(file)}
       <div class="facts">
@@ -186,7 +188,9 @@ export class WsFile extends LitElement {
           file.isDeleted
             ? html`<p>${deletedSentence(file)}</p>`
             : html`<p class="copies ${tone}">
-                ${status.isSafe ? icons.kept : icons.single}<span>${copiesSentence(session, status)}</span>
+                ${status.isSafe ? icons.kept : icons.single}<span
+                  >${copiesSentence(session, status, isServed)}</span
+                >
               </p>`
         }
       </div>

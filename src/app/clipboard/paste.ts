@@ -1,6 +1,8 @@
 /** Handles pasted pictures, URLs and formatting. Plain text is left to the editor (editor/transfer). */
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
+import { fileLinks } from '../../space/files/address.ts';
+import { load as chunks } from '../chunks.ts';
 import { cleanText } from '../documents/markdown-files.ts';
 import { linkAt, linkTo } from '../editor/link-edits.ts';
 import { ownMarkdown } from '../editor/transfer/copy.ts';
@@ -73,6 +75,12 @@ async function bringPictures(view: EditorView, { text, html }: Clip): Promise<vo
   for (const picture of await (await load()).picturesIn(html)) imageStore.put(picture);
 }
 
+async function bringFiles(view: EditorView, text: string): Promise<void> {
+  const report = view.state.facet(pictureTaker)?.report;
+  if (report !== undefined && text.search(fileLinks) !== -1)
+    await (await chunks.attachments()).bringFiles(view.dom, text, report);
+}
+
 export const pastes: Extension = EditorView.domEventHandlers({
   paste(event, view) {
     const { state } = view;
@@ -86,6 +94,7 @@ export const pastes: Extension = EditorView.domEventHandlers({
     if (isPlainAsked() || isInCode(state)) return false;
     if (link(view, clip)) return true;
     const own = ownMarkdown(event.clipboardData);
+    void bringFiles(view, own ?? clip.text).catch(console.error);
     if (own !== undefined) {
       void bringPictures(view, { ...clip, text: own }).catch(console.error);
       return false;

@@ -16,6 +16,7 @@ interface Schema extends DBSchema {
 
 /** The quota is shared with the log: a film must leave room for a keystroke. */
 const reserveBytes = 200 * 1024 * 1024;
+const namePrefix = 'peerloom-files-';
 const rereadEveryMs = 1000;
 
 /** Notifies this tab whenever it gains or loses the lock of this name, until `signal` aborts. */
@@ -39,13 +40,20 @@ export class IndexedDbFileStore implements FileStore<Blob> {
   }
 
   static async open(spaceId: SpaceId, election?: Election): Promise<IndexedDbFileStore> {
-    const connection = await new Connection<Schema>(`peerloom-files-${spaceId}`, 1).open({
+    const connection = await new Connection<Schema>(namePrefix + spaceId, 1).open({
       upgrade: db => {
         db.createObjectStore('records', { keyPath: 'id' });
         db.createObjectStore('pieces');
       },
     });
     return new IndexedDbFileStore(connection, await canStoreBlobs(connection), election);
+  }
+
+  /** Those of which this browser stores files. */
+  static async spaces(): Promise<SpaceId[]> {
+    return (await indexedDB.databases()).flatMap(({ name = '' }) =>
+      name.startsWith(namePrefix) ? (name.slice(namePrefix.length) as SpaceId) : [],
+    );
   }
 
   async load(): Promise<CopyRecord[]> {

@@ -39,7 +39,7 @@ export const mailboxPlants = [
     4,
     'the space’s key is enough to delete a part',
     'src/services/mailbox/admission.ts',
-    ['replaced.has(part.id) && part.owner !== owner', 'false'],
-    ['part.id !== id && part.owner === owner &&', 'part.id !== id &&'],
+    ['isBinding(part) : replaced.has(part.id)', 'isBinding(part) : false'],
+    [': part.owner === owner && (replaced', ': (replaced'],
   ),
 ];

@@ -111,10 +111,7 @@ export const plants = [
     'sync',
     'an answer leaves out the first batch that the asker lacks of each log',
     'src/replica/peers/requests.ts',
-    [
-      'if (batch.sequence < knownOf(log.nameAt(at))) continue;',
-      'if (batch.sequence <= knownOf(log.nameAt(at))) continue;',
-    ],
+    ['if (batch.sequence < knownOf(log.nameAt(at))', 'if (batch.sequence <= knownOf(log.nameAt(at))'],
   ),
   plant(
     'request-without-timeout',

@@ -2,6 +2,7 @@
  * Makes the edits of a copied profile again under new ids, since the new generation has other edits under theirs
  * (ERASE6, `clashesWith` in forks.ts). Only what that copy still showed is written, and nothing is overwritten.
  */
+import { AssertionError } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -132,7 +133,8 @@ export function redo(before: Documents, merged: Documents, changes: readonly Cha
       let { ops } = entry;
       try {
         merged.transact(documentId, document => void (ops = one.entry(document, entry)));
-      } catch {
+      } catch (error) {
+        if (error instanceof AssertionError) throw error;
         // The key holds another kind by now, or the edit is too large. That must not stop the move.
         return entry;
       }

@@ -1,9 +1,19 @@
 /** Helpers for boards that importers build from other programs' files. */
-import type { BoardContent, IncomingCard } from './incoming.ts';
+import type { BoardContent, Content, IncomingCard } from './incoming.ts';
 
 export const boardOf = (columns: BoardContent['columns']): BoardContent => ({ kind: 'board', columns });
 
-export const withCards = (
-  { columns }: BoardContent,
+type Kinded = Pick<Content, 'kind'>;
+const isBoard = (content: Kinded): content is BoardContent => content.kind === 'board';
+
+export const cardsIn = (content: Kinded): IncomingCard[] =>
+  isBoard(content) ? content.columns.flatMap(({ cards }) => cards) : [];
+
+/** Content without cards stays as it is. */
+export function withCards<Given extends Kinded>(
+  content: Given,
   change: (card: IncomingCard) => IncomingCard,
-): BoardContent => boardOf(columns.map(({ title, cards }) => ({ title, cards: cards.map(change) })));
+): Given | BoardContent {
+  if (!isBoard(content)) return content;
+  return boardOf(content.columns.map(({ title, cards }) => ({ title, cards: cards.map(change) })));
+}

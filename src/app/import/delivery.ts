@@ -12,7 +12,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import { addFolder, moveInto } from '../../workspace/model/folders.ts';
 import { moveFile } from '../attachments/listed-files.ts';
 import { writeThread } from '../comments/exported-threads.ts';
-import { withCards } from '../documents/incoming-board.ts';
+import { cardsIn, withCards } from '../documents/incoming-board.ts';
 import { fitContent } from '../documents/list-limits.ts';
 import { addListTo } from '../documents/add-list.ts';
 import type { Layout, Rows } from '../documents/table-layout.ts';
@@ -408,9 +408,8 @@ export class Delivery {
     return { text: parts.join(''), unreadable };
   }
   async #withNotes(content: Exclude<Content, { kind: 'page' }>): Promise<typeof content> {
-    if (content.kind !== 'board') return content;
     const notes = new Map<unknown, string>();
-    for (const card of content.columns.flatMap(({ cards }) => cards))
+    for (const card of cardsIn(content))
       if (card.notePieces !== undefined) notes.set(card, (await this.#textOf(card.notePieces)).text);
     return withCards(content, card => ({ ...card, note: notes.get(card) ?? card.note }));
   }

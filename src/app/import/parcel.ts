@@ -164,7 +164,7 @@ export class Parcel {
     if (typeof content !== 'string')
       return {
         ...named,
-        content: content.kind === 'board' ? withCards(content, card => this.#card(card, targets)) : content,
+        content: withCards(content, card => this.#card(card, targets)),
       };
     const { end: start, title: declared } = frontMatterOf(content);
     const { pieces, lost } = refer(content, start, targets);

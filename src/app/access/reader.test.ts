@@ -69,8 +69,8 @@ test(
       removeDocument(catalogue, id, { name: 'Ana', wallMs: 0 });
     });
     showSpace(root(), session);
-    await page.getByText('Deleted').click();
-    await expect.element(page.getByText('Old', { exact: true })).toBeVisible();
+    await expect.element(page.getByRole('button', { name: 'Plan: more' })).toBeInTheDocument();
+    await expect.element(page.getByText('Deleted')).not.toBeInTheDocument();
     expect(controlsOf('ws-rail')).toEqual([
       'Search all documents',
       expect.stringContaining('Commands'),

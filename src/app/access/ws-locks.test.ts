@@ -539,3 +539,26 @@ describe('notices', () => {
     expect(await accessibilityFaults()).toEqual([]);
   });
 });
+
+describe('admins are asked for a new link', () => {
+  test('until there is one, after somebody has replaced a recovery code', async () => {
+    locks.show({ replacedCodes: [device(2)] });
+    open();
+    await expect.element(notice()).toHaveTextContent('has replaced their recovery code');
+    await notice().getByRole('button', { name: 'Make a new link…' }).click();
+    await expect.element(page.getByText('Make a new link?')).toBeVisible();
+  });
+
+  test('once, if reading links from an earlier version open the history', async () => {
+    localStorage.removeItem(`peerloom/closed/${session.spaceId}/history`);
+    locks.show({ lock: { ...lockOf([1, 2]), showsHistory: true } });
+    open();
+    // The change of access comes first.
+    await notice().getByRole('button', { name: 'Close' }).click();
+    await expect.element(notice()).toHaveTextContent('also open what was deleted');
+    await notice().getByRole('button', { name: 'Close' }).click();
+    reload();
+    await expect.element(page.getByRole('button', { name: 'Share' })).toBeVisible();
+    await expect.element(page.getByText('also open what was deleted')).not.toBeInTheDocument();
+  });
+});

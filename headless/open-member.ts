@@ -14,6 +14,8 @@ import { RenewableMesh } from '../src/space/runtime/renewable-mesh.ts';
 import { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
 import { storeDisk } from '../src/space/runtime/store-disk.ts';
 import { webDevice } from '../src/space/web/device.ts';
+import { nodeFetch } from '../src/net/node-webrtc/node-fetch.ts';
+import { webMailbox } from '../src/space/web/mailbox.ts';
 import { webNetwork } from '../src/space/web/network.ts';
 import * as locks from '../src/space/web/space-access.ts';
 import type { PackReader, Store } from '../src/storage/store.ts';
@@ -51,13 +53,15 @@ export async function openMember({
   })(webSystem);
   const network = webNetwork({ webRtc: nodePlatform, signalingUrls: [signalingUrl] }, filtered);
   const noFolder = () => Promise.reject(new Error('this member has no folder'));
+  // It only reads access lists there, which needs no notes.
+  const mailbox = webMailbox({ read: noFolder, update: noFolder }, nodeFetch);
   const platform = {
     ...processPlatform(),
     device,
     network,
     random: new SeededRandom(`member ${String(seed)}`),
     disk: storeDisk(store, device),
-    load: { access: () => Promise.resolve(locks), files: noFolder, mailbox: noFolder },
+    load: { access: () => Promise.resolve(locks), files: noFolder, mailbox: () => Promise.resolve(mailbox) },
   };
   const credentials = { spaceId: spaceIdOf({ secret }), secret };
   const initial = {

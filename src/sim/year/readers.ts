@@ -7,6 +7,7 @@ import { assert, assertNever } from '../../base/assert.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { mailboxKeysOf } from '../../services/mailbox/keys.ts';
+import { documentSection } from '../../sync/batch.ts';
 import { must } from '../checker.ts';
 import { VirtualDevice } from './device.ts';
 import { diskOf, mailboxesNamed } from './erasures.ts';
@@ -103,6 +104,15 @@ class Committee {
       for (const word of markedIn(shownBy(program))) this.#shown.add(word);
   }
 
+  /** An edit above the floor names the keys on its path, also deleted ones (see the limits in the SPEC). */
+  #noteNamed(): void {
+    const { replica } = this.#ana.device.runtime;
+    for (const { body } of replica.storedBeyond(replica.gate?.floor?.clock ?? replica.clock))
+      for (const { kind, operations } of body.type === 'operations' ? body.sections : [])
+        if (kind === documentSection)
+          for (const word of markedIn(new TextDecoder('latin1').decode(operations))) this.#shown.add(word);
+  }
+
   async #step({ kind, edit, who, choice }: Step): Promise<void> {
     const writer = this.#writers[who] as Person;
     switch (kind) {
@@ -189,18 +199,12 @@ class Committee {
     assert(link !== undefined, 'one access list is in force');
     if (this.#secrets !== undefined) return link;
     const shown = new Set(markedIn(shownBy(program)));
-    const clock = new Map(device.runtime.replica.clock);
     this.#shown.clear();
     this.#noteShown();
     await this.#world.sleep(0);
     const stored = markedIn(await diskOf(device));
     // The disk may have got a word after the link was made.
     for (const word of markedIn(shownBy(program))) shown.add(word);
-    // A late batch may name a key that Ana has deleted too (see the limits in the SPEC).
-    for (const { device: other } of this.#writers)
-      for (const { bytes } of other.runtime.replica.storedBeyond(clock))
-        for (const word of markedIn(new TextDecoder('latin1').decode(bytes)))
-          if (other !== device) shown.add(word);
     this.#secrets = stored.filter(word => !shown.has(word));
     return link;
   }
@@ -234,6 +238,7 @@ class Committee {
         must(lacked === 0, 'readers catch up', () => `${device.name} lacks ${String(lacked)} batches`);
       }
     });
+    this.#noteNamed();
     for (const { device, secrets } of this.#readers) {
       const { storage } = device.runtime.keys;
       const keys = [storage, ...(device.runtime.replica.gate?.olderKeys() ?? [])];

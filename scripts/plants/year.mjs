@@ -310,7 +310,7 @@ const plants = [
     'for (const one of chosen) one.hide();',
     '',
   ]),
-  plant('restored-stays-hidden', 0, 'what is restored never reaches readers', READERS_STATES, [
+  plant('restored-stays-hidden', 2004, 'what is restored never reaches readers', READERS_STATES, [
     '!omitted.every(digest => digests.has(digest))',
     'false',
   ]),

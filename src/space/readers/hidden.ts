@@ -32,6 +32,8 @@ export interface Hidden {
   readonly name: string;
   /** Changes with every edit that a reader could not apply without it. */
   readonly content: string;
+  /** Other hidden things rely on it, so it is left out even if readers have seen it. */
+  readonly isAlwaysHidden?: true;
   hide(): void;
 }
 
@@ -170,7 +172,10 @@ function* trashIn(tree: Tree, container: Container): Iterable<Hidden> {
   }
 }
 
-/** Writes that lost to a concurrent one, and the fields of a stored object that were set or deleted since. */
+/**
+ * Writes that lost to a concurrent one, and the fields of a stored object that were set or deleted since. Such a
+ * field would show again once its deletion is left out.
+ */
 function* overwrittenIn({ register }: ClearableRegister, container: Container): Iterable<Hidden> {
   const cell = cellOf(container);
   const remaining = remainingValue(container) ?? null;
@@ -180,7 +185,12 @@ function* overwrittenIn({ register }: ClearableRegister, container: Container): 
     const value = isSame(held[2], cell?.value) ? remaining : null;
     if (isSame(held[2], value)) continue;
     const hide = (): void => void Object.assign(sibling, { value: held.with(2, value) });
-    yield { name: nameOf(container, opKey(sibling.dot)), content: valueKey(value), hide };
+    yield {
+      name: nameOf(container, opKey(sibling.dot)),
+      content: valueKey(value),
+      isAlwaysHidden: true,
+      hide,
+    };
   }
 }
 

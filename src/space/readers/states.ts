@@ -118,8 +118,11 @@ export class Survey {
       const names = before && new Set(before.get(id)?.map(nameOf));
       const isChosen = (digest: Digest): boolean => names?.has(nameOf(digest)) !== false;
       const digests = this.#digestsOf(id);
-      for (const [at, one] of this.#entryOf(id).findings.hidden.entries())
-        if (isChosen(digests[at] as Digest)) chosen.push(one);
+      for (const [at, one] of this.#entryOf(id).findings.hidden.entries()) {
+        const digest = digests[at] as Digest;
+        if (one.isAlwaysHidden) names?.add(nameOf(digest));
+        if (isChosen(digest)) chosen.push(one);
+      }
       omissions.set(id, [...digests, ...(hidden.has(id) ? [whole] : [])].filter(isChosen));
     }
     const shown = ids.filter(id => omissions.get(id)?.includes(whole) !== true);

@@ -310,10 +310,6 @@ const plants = [
     'for (const one of chosen) one.hide();',
     '',
   ]),
-  plant('restored-stays-hidden', 2004, 'what is restored never reaches readers', READERS_STATES, [
-    '!omitted.every(digest => digests.has(digest))',
-    'false',
-  ]),
 ];
 
 /** The bugs that one short act finds. The others are sought in whole years. */
@@ -327,7 +323,7 @@ const foundByAct = {
   season: ['window-hides-bookings', 'one-clock-expires', 'release-ignored'],
   potluck: ['private-reply-shared', 'waiting-guest-submitted', 'promotion-renamed'],
   rules: ['limit-ignored', 'removed-stays-listed'],
-  readers: ['past-for-readers', 'trash-for-readers', 'restored-stays-hidden'],
+  readers: ['past-for-readers', 'trash-for-readers'],
   arrival: ['promise-acknowledged', 'words-not-salvaged'],
 };
 

@@ -54,7 +54,7 @@ export function findHidden(documents: Documents, id: DocumentId, spaceId: SpaceI
     for (const { id: node } of tree.walk('trash')) {
       deleted.push(noteIdOf(id, node));
       for (const map of document.containers.sortedChildren())
-        hidden.push(...map.under(opKey(node)).map(dropped));
+        hidden.push(...map.under(opKey(node)).map(one => dropped(document, one)));
     }
   if (id === fileListIdOf(spaceId)) hidden.push(...deletedFilesIn(document));
   if (id !== catalogueIdOf(nobleCrypto, spaceId)) return { hidden, deleted };
@@ -102,28 +102,29 @@ export function blank(container: Container | undefined): void {
 const nameOf = ({ id }: Container, ...more: string[]): string =>
   JSON.stringify([pathOf(id), id.kind, ...more]);
 
-function dropped(container: Container): Hidden {
+function dropped(document: Document, container: Container): Hidden {
   const { id, parent } = container;
   return {
     name: nameOf(container),
-    content: stateOf(container),
+    content: stateOf(document, container),
     hide: () => parent?.discard(id.key, id.kind),
   };
 }
 
-function stateOf(container: Container): string {
-  const { kind, loadedLeaf } = container;
-  if (kind !== undefined) return container.edited ? toHex(nobleCrypto.sha256(kind.encode(loadedLeaf))) : '';
-  return [...container.sortedChildren()].map(stateOf).join('');
+function stateOf(document: Document, container: Container): string {
+  const { kind } = container;
+  if (kind !== undefined)
+    return container.edited ? toHex(nobleCrypto.sha256(kind.encode(container.leaf(document.context)))) : '';
+  return [...container.sortedChildren()].map(child => stateOf(document, child)).join('');
 }
 
 /** Also what lies inside deleted content: that stays hidden when the rest comes back. */
 function* hiddenInMap(document: Document, container: Container): Iterable<Hidden> {
   const map = new DocumentMap(new FixedBinding(document, container));
-  if (isCollection(map)) yield* deletedRecordsIn(map, container);
+  if (isCollection(map)) yield* deletedRecordsIn(document, map, container);
   for (const child of container.sortedChildren()) {
     if (!child.edited) continue;
-    if (!child.present || isReplaced(container, child)) yield dropped(child);
+    if (!child.present || isReplaced(container, child)) yield dropped(document, child);
     const leaf = child.leaf(document.context);
     if (child.id.kind === mapCode) yield* hiddenInMap(document, child);
     else if (leaf instanceof Text) yield* marksIn(leaf, nameOf(child));
@@ -143,11 +144,13 @@ function isReplaced(map: Container, { id }: Container): boolean {
   return slot.cell?.type !== 'shared' && (id.kind !== registerKind.code || slot.kind === undefined);
 }
 
-function deletedRecordsIn(map: DocumentMap, container: Container): Hidden[] {
+function deletedRecordsIn(document: Document, map: DocumentMap, container: Container): Hidden[] {
   const { order, deleted } = partsOf(map);
   const live = new Set(liveIds(order.toArray(), deleted.values()));
   const records = container.child(collectionKeys.records, mapCode)?.sortedChildren() ?? [];
-  return [...records].filter(({ id, edited }) => edited && !live.has(id.key)).map(dropped);
+  return [...records]
+    .filter(({ id, edited }) => edited && !live.has(id.key))
+    .map(one => dropped(document, one));
 }
 
 /** Every map of the list has keys that begin with a file's id, which is the key to its contents. */
@@ -156,7 +159,7 @@ function deletedFilesIn(list: Document): Hidden[] {
   return [...list.containers.sortedChildren()]
     .flatMap(map => [...map.sortedChildren()])
     .filter(({ id, edited }) => edited && deleted.has(id.key.split('/')[0] ?? ''))
-    .map(dropped);
+    .map(one => dropped(list, one));
 }
 
 function* trashIn(tree: Tree, container: Container): Iterable<Hidden> {

@@ -37,6 +37,8 @@ export class Reader {
    * kept. See `decodeTwice`.
    */
   readonly looks = pass === 'look';
+  /** @internal True in the pass after that one, whose checks need not be repeated. */
+  readonly isValidated = pass === 'keep';
   readonly #bytes: Uint8Array;
   #at = 0;
   constructor(bytes: Uint8Array) {

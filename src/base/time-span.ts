@@ -119,13 +119,21 @@ export function identityOf({ startMs, endMs, zone, isAllDay, label }: Dated): st
   return [...times, thingOf(label)].join();
 }
 
+/** That of a whole day takes two calls of `Intl`, and views pass the same objects again and again. */
+const identities = new WeakMap<Dated, string>();
+function knownIdentityOf(when: Dated): string {
+  const identity = identities.get(when) ?? identityOf(when);
+  identities.set(when, identity);
+  return identity;
+}
+
 /** Groups duplicates: dated items with one identity. Every other item is a group of its own. */
 export function groupDuplicates<T extends { readonly when?: Dated | undefined }>(
   items: readonly T[],
 ): [T, ...T[]][] {
   const groups = new Map<unknown, [T, ...T[]]>();
   for (const item of items) {
-    const identity = item.when ? identityOf(item.when) : item;
+    const identity = item.when ? knownIdentityOf(item.when) : item;
     if (groups.get(identity)?.push(item) === undefined) groups.set(identity, [item]);
   }
   return [...groups.values()];

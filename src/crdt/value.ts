@@ -140,7 +140,8 @@ export function immutable(value: Value | undefined): Value | undefined {
   if (value instanceof Uint8Array) return value.slice();
   if (Object.isFrozen(value)) return value;
   let copy: Record<string, Value> | undefined;
-  for (const [key, item] of Object.entries(value)) {
+  for (const key of Object.keys(value)) {
+    const item = (value as Readonly<Record<string, Value>>)[key] as Value;
     const safe = immutable(item);
     if (Object.is(safe, item)) continue;
     copy ??= Object.assign(isArray(value) ? [] : Object.create(null), value) as Record<string, Value>;

@@ -12,6 +12,7 @@
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Context, OpId } from '../context.ts';
+import type { Journal } from '../journal.ts';
 import { EditOrder } from './edit-order.ts';
 import type { AnyKind } from './kinds.ts';
 import { leafKind } from './kinds.ts';
@@ -63,6 +64,8 @@ export class Container {
    * those are not saved.
    */
   edited = false;
+  /** @internal For a map: the keys under which anything has changed, at any depth. */
+  journal: Journal<string> | undefined = undefined;
   #leaf: unknown = undefined;
 
   constructor(id: ContainerId, parent: Container | undefined) {
@@ -139,6 +142,7 @@ export class Container {
     // oxlint-disable-next-line typescript/no-this-alias
     for (let around: Container | undefined = this; around !== undefined; around = around.parent)
       around.#order?.add(replicaId, counter, this);
+    this.parent?.journal?.record(this.id.key);
     this.parent?.touch(replicaId, counter, note);
   }
 
@@ -150,7 +154,14 @@ export class Container {
       for (const [replicaId, counter] of live) this.live.set(replicaId, counter);
       this.edited = edited;
       this.#order = undefined;
+      this.#recordChange();
     };
+  }
+
+  #recordChange(): void {
+    if (this.parent === undefined) return;
+    this.parent.journal?.record(this.id.key);
+    this.parent.#recordChange();
   }
 
   /** What a removal of `key` would observe now, rising by replica id. */
@@ -198,7 +209,9 @@ export class Container {
     if (this.live.size === 0) return;
     for (const { replicaId, counter } of observed)
       if ((this.live.get(replicaId) ?? Infinity) <= counter) this.live.delete(replicaId);
-    if (this.live.size === 0) note?.(this);
+    if (this.live.size > 0) return;
+    this.#recordChange();
+    note?.(this);
   }
 
   /** All values inside, in no particular order. */

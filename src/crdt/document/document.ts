@@ -344,17 +344,19 @@ export class Document {
   }
 
   #batchOf(open: Transaction): DocumentBatch {
+    if (open.batch !== undefined) return open.batch;
     const { replicaId } = this.context;
     const dependencies = [...(this.#frontier ?? [])]
       .map(([author, counter]) => ({ replicaId: author, counter }))
       .sort((a, b) => (a.replicaId < b.replicaId ? -1 : 1));
-    return {
+    open.batch = {
       replicaId,
       firstCounter: open.first,
       step: Math.max(1, this.#nextTime - this.#ofLog(this.#times, replicaId)),
       dependencies,
       entries: open.finish(),
     };
+    return open.batch;
   }
 
   #advance(batch: DocumentBatch, end: number, time: number): void {

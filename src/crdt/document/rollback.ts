@@ -36,6 +36,12 @@ export interface Savepoint {
 /** About what an entry of a redo log takes in memory beside its bytes. */
 const entryBytes = 128;
 
+/**
+ * In memory a large value takes ten times its encoding, or more, so its log may take four times. A small one is
+ * encoded anew for each transaction, and has no log.
+ */
+const roomFor = (stateBytes: number): number => (stateBytes > 8 * entryBytes ? 4 * stateBytes : stateBytes);
+
 export class Rollback {
   readonly #context: Context;
   readonly #root: Container;
@@ -89,7 +95,7 @@ export class Rollback {
     if (kind === undefined || this.#checkpoints.has(container)) return;
     const state = edited ? kind.encode(container.leaf(this.#context)) : undefined;
     const from = this.#context.counter.next;
-    this.#checkpoints.set(container, { state, log: [], from, roomBytes: state?.length ?? 0 });
+    this.#checkpoints.set(container, { state, log: [], from, roomBytes: roomFor(state?.length ?? 0) });
   }
   /** The same for `container` and all that is present in it. */
   willRemove(container: Container): void {

@@ -4,7 +4,7 @@ import type { MapOp } from '../map/messages.ts';
 import { ChangeLog } from './change-log.ts';
 import type { Container } from './container.ts';
 import type { LeafChange, LeafOp } from './kinds.ts';
-import type { EditEntry, Entry } from './messages.ts';
+import type { DocumentBatch, EditEntry, Entry } from './messages.ts';
 
 interface Open {
   readonly container: Container;
@@ -17,6 +17,8 @@ export class Transaction {
   /** The counter after the last one used. */
   end: number;
   readonly changes = new ChangeLog();
+  /** Its edits so far, if anybody has asked for them. The same batch is encoded only once. */
+  batch: DocumentBatch | undefined;
   readonly #replicaId: ReplicaId;
   /** Changes are computed only if somebody listens. */
   readonly #observed: boolean;
@@ -37,6 +39,7 @@ export class Transaction {
     changes: (() => readonly LeafChange[]) | undefined,
   ): void {
     if (ops.length === 0) return;
+    this.batch = undefined;
     const counters = end - this.end;
     this.end = end;
     const last = this.#entries[this.#entries.length - 1];
@@ -63,6 +66,7 @@ export class Transaction {
     const dropChanges = this.changes.savepoint();
     return () => {
       dropChanges();
+      this.batch = undefined;
       this.end = end;
       this.#entries.length = entries;
       if (last === undefined) return;

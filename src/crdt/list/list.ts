@@ -16,6 +16,7 @@
 import { assert, assertNever } from '../../base/assert.ts';
 import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, type Applied, type Context, type OpId } from '../context.ts';
+import type { Journal } from '../journal.ts';
 import { slotId, Slots } from '../slots/slots.ts';
 import type { Agent } from '../text/agents.ts';
 import { storable, type Value } from '../value.ts';
@@ -29,6 +30,8 @@ export class List {
   /** The state itself, for the modules of this folder. Everything outside uses the methods. */
   readonly slots: Slots;
   readonly cells: CellTable;
+  /** @internal */
+  journal: Journal<ListChange> | undefined = undefined;
   readonly #context: Context;
   readonly #self: Agent;
 
@@ -51,7 +54,10 @@ export class List {
   }
 
   toArray(): Value[] {
-    return [...this];
+    const values: Value[] = [];
+    for (const { agent, counter, count } of this.slots.shown())
+      for (let i = 0; i < count; i++) values.push(this.#valueIn(agent, counter + i));
+    return values;
   }
 
   *[Symbol.iterator](): IterableIterator<Value> {
@@ -89,6 +95,7 @@ export class List {
     const counter = this.slots.draw(this.#self, this.#context, kept.length);
     const place = this.slots.insertAt(index, this.#self, counter, kept.length);
     this.#fill(this.#self, counter, kept, 0);
+    this.journal?.record({ type: 'insert', index, values: kept });
     return [{ type: 'insert', id: this.#ownId(counter), place, values: kept }];
   }
 
@@ -120,6 +127,7 @@ export class List {
       this.slots.hide(run.agent, run.counter, run.count);
       rest -= run.count;
     }
+    this.journal?.record({ type: 'delete', index, count });
     let counter = first;
     return targets.map(({ target, length }): ListDeleteOp => {
       const id = this.#ownId(counter);
@@ -141,6 +149,7 @@ export class List {
     element.moved = stamp;
     element.slot = { agent: this.#self, counter };
     this.cells.set(this.#self, counter, element);
+    this.journal?.record({ type: 'move', from, to });
     return [{ type: 'move', id: this.#ownId(counter), stamp, element: slotId(element.born), place }];
   }
 
@@ -152,6 +161,7 @@ export class List {
     const id = this.#ownId(this.slots.draw(this.#self, this.#context, 1));
     element.value = kept;
     element.set = { stamp, id };
+    this.journal?.record({ type: 'set', index, value: kept });
     return [{ type: 'set', id, stamp, element: slotId(element.born), value: kept }];
   }
 
@@ -186,7 +196,9 @@ export class List {
           assertNever(op);
       }
     }
-    return { ok: true, changes: changes.finish() };
+    const finished = changes.finish();
+    for (const change of finished) this.journal?.record(copyOf(change));
+    return { ok: true, changes: finished };
   }
 
   #applyInsert({ id, place, values }: ListInsertOp, changes: ListChanges): void {
@@ -293,6 +305,10 @@ export class List {
     return { replicaId: this.#self.replicaId, counter };
   }
 }
+
+/** Subscribers are given the changes, and may reuse their arrays. */
+const copyOf = (change: ListChange): ListChange =>
+  change.type === 'insert' ? { ...change, values: [...change.values] } : change;
 
 /** The write that determined the position of a moved element. */
 function positionOf(element: Element): Write {

@@ -53,7 +53,7 @@ export function readSiblings(reader: Reader, replicas?: Replicas, check?: (value
     const flag = reader.byte();
     entries++;
     if (flag === SIBLING) {
-      check?.(reader.again(reader.at));
+      if (!reader.isValidated) check?.(reader.again(reader.at));
       const sibling = { dot: { replicaId, counter: next - 1 }, value: readValue(reader) };
       if (!reader.looks) siblings.push(sibling);
       held++;

@@ -5,6 +5,8 @@
  */
 import { compareBytes } from '../../base/bytes.ts';
 import type { Reader, Writer } from '../../base/codec.ts';
+import { SortedItems } from '../../base/sorted-items.ts';
+import type { Journal } from '../journal.ts';
 import { readValue, valueKey, writeValue, type Value } from '../value.ts';
 
 export interface Element {
@@ -12,11 +14,18 @@ export interface Element {
   readonly value: Value;
 }
 
+/** Beyond this many changes between two reads, the elements are sorted anew. */
+const patchesMax = 64;
+
 /** Keys are `valueKey(value)`: callers that need a key twice compute it once. */
 export class Elements<E extends Element> {
   readonly #byKey = new Map<string, E>();
-  /** In the order of reading; `undefined` after an element came or went. */
-  #sorted: readonly E[] | undefined = [];
+  /** @internal The values that came or went. */
+  journal: Journal<Value> | undefined = undefined;
+  /** In the order of reading; `undefined` until somebody reads. */
+  #sorted: SortedItems<E> | undefined = undefined;
+  /** Changes of `#sorted` since it was last read. */
+  #patches = 0;
 
   get size(): number {
     return this.#byKey.size;
@@ -33,20 +42,43 @@ export class Elements<E extends Element> {
   /** `key` must not be here yet. */
   add(key: string, element: E): void {
     this.#byKey.set(key, element);
-    this.#sorted = undefined;
+    this.#changed(key, element.value);
   }
 
   delete(key: string): void {
-    if (this.#byKey.delete(key)) this.#sorted = undefined;
+    const element = this.#byKey.get(key);
+    if (element === undefined) return;
+    this.#byKey.delete(key);
+    this.#changed(key, element.value);
+  }
+
+  #changed(key: string, value: Value): void {
+    this.journal?.record(value);
+    if (this.#patches++ < patchesMax) this.#sorted?.set(key, this.#byKey.get(key));
+    else this.#sorted = undefined;
   }
 
   values(): readonly Value[] {
     return this.inOrder().map(({ value }) => value);
   }
 
+  /** Valid until the next change. */
   inOrder(): readonly E[] {
-    this.#sorted ??= [...this.#byKey].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, element]) => element);
+    return this.sorted().items;
+  }
+
+  /** @internal The same with their keys. */
+  sorted(): SortedItems<E> {
+    this.#patches = 0;
+    if (this.#sorted !== undefined) return this.#sorted;
+    this.#sorted = new SortedItems();
+    for (const key of [...this.#byKey.keys()].sort()) this.#sorted.set(key, this.#byKey.get(key));
     return this.#sorted;
+  }
+
+  /** @internal In no particular order. */
+  all(): Iterable<E> {
+    return this.#byKey.values();
   }
 
   /** A count, then each value and what `write` adds to it. */

@@ -50,7 +50,7 @@ export class ORSet {
     this.#context = context;
     this.#seen = seen;
     this.elements = elements;
-    for (const element of elements.inOrder()) for (const dot of element.dots) this.#index(dot, element);
+    for (const element of elements.all()) for (const dot of element.dots) this.#index(dot, element);
   }
 
   get size(): number {

@@ -13,6 +13,7 @@
 import { assert } from '../../base/assert.ts';
 import { compareHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, type Applied, type Context, type OpId } from '../context.ts';
+import type { Journal } from '../journal.ts';
 import { slotId, Slots, type Slot } from '../slots/slots.ts';
 import type { InsertPosition } from '../text/gap.ts';
 import type { Agent } from '../text/agents.ts';
@@ -33,6 +34,8 @@ export class Tree {
   readonly slots: Slots;
   readonly nodes: Nodes;
   readonly log: MoveLog;
+  /** @internal A `set` is recorded without its value. */
+  journal: Journal<TreeChange> | undefined = undefined;
   readonly #context: Context;
   readonly #self: Agent;
 
@@ -58,6 +61,11 @@ export class Tree {
   spotOf(node: OpId): Spot | undefined {
     const found = this.#find(node);
     return found === undefined ? undefined : spotOf(found);
+  }
+
+  /** @internal Like `spotOf`, without the search for its index. */
+  parentOf(node: OpId): Parent | undefined {
+    return this.#find(node)?.listedIn?.name;
   }
 
   /** Whether `node` is in the trash, itself or through one of its parents. */
@@ -229,13 +237,16 @@ export class Tree {
   #create({ agent, counter }: Slot, parent: TreeNode): number {
     const node = this.nodes.add(agent, counter);
     node.put(parent, node.born);
-    return this.#list(node, parent);
+    const index = this.#list(node, parent);
+    this.journal?.record({ type: 'place', node: idOf(node), from: null, to: { parent: parent.name, index } });
+    return index;
   }
 
   #set(node: TreeNode, { key, stamp, id, value }: TreeSetOp): boolean {
     const last = node.entries?.get(key);
     if (last !== undefined && !isLater({ stamp, id }, last)) return false;
     (node.entries ??= new Map<string, Entry>()).set(key, { value, stamp, id });
+    this.journal?.record({ type: 'set', node: idOf(node), key });
     return true;
   }
 
@@ -248,8 +259,10 @@ export class Tree {
       const { parent } = node;
       assert(parent !== undefined, 'a node is in something');
       const to = { parent: parent.name, index: this.#list(node, parent) };
-      if (from.parent !== to.parent || from.index !== to.index)
-        changes.push({ type: 'place', node: idOf(node), from, to });
+      if (from.parent === to.parent && from.index === to.index) continue;
+      const change = { type: 'place', node: idOf(node), from, to } as const;
+      changes.push(change);
+      this.journal?.record(change);
     }
   }
 

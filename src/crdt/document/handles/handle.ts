@@ -23,6 +23,8 @@ export interface Binding {
   readonly present: boolean;
   /** Runs `edits` in the open transaction, or else in a new one. May throw to refuse them. */
   transact(edits: () => void): Edited;
+  /** The value's part of a snapshot that is kept up to date, if there is one. */
+  snapshot?(): unknown;
 }
 
 /**

@@ -7,41 +7,42 @@ import { Handle, type Edited } from './handle.ts';
 
 /** A list of plain values that can be moved (src/crdt/list). */
 export class DocumentList extends Handle {
-  get #list(): List {
+  /** @internal A rollback replaces it. */
+  get crdt(): List {
     return this.container.leaf(this.document.context) as List;
   }
 
   get length(): number {
-    return this.#list.length;
+    return this.crdt.length;
   }
 
   /** The element at `index`; `undefined` outside the list. */
   get(index: number): Value | undefined {
-    return immutable(this.#list.get(index));
+    return immutable(this.crdt.get(index));
   }
 
   toArray(): readonly Value[] {
-    return this.#list.toArray().map(immutable);
+    return this.crdt.toArray().map(immutable);
   }
 
   toJSON(): readonly Value[] {
-    return this.toArray();
+    return (this.binding.snapshot?.() as readonly Value[] | undefined) ?? this.toArray();
   }
 
   /** Names the element at `index` for ever. */
   idAt(index: number): OpId {
-    return this.#list.idAt(index);
+    return this.crdt.idAt(index);
   }
 
   /** Where the element `id` is now; `undefined` if it is deleted or unknown here. */
   indexOf(id: OpId): number | undefined {
-    return this.#list.indexOf(id);
+    return this.crdt.indexOf(id);
   }
 
   /** Inserts at `0 <= index <= length`. */
   insert<T = Value>(index: number, ...values: readonly Storable<T>[]): Edited {
     return this.edit(
-      () => this.#list.localInsert(index, values),
+      () => this.crdt.localInsert(index, values),
       (): readonly ListChange[] => [{ type: 'insert', index, values }],
     );
   }
@@ -52,7 +53,7 @@ export class DocumentList extends Handle {
 
   delete(index: number, count = 1): Edited {
     return this.edit(
-      () => this.#list.localDelete(index, count),
+      () => this.crdt.localDelete(index, count),
       (): readonly ListChange[] => [{ type: 'delete', index, count }],
     );
   }
@@ -61,14 +62,14 @@ export class DocumentList extends Handle {
   move(from: number, to: number): Edited {
     checkArgumentCount('list.move(from, to)', arguments, 2);
     return this.edit(
-      () => this.#list.localMove(from, to),
+      () => this.crdt.localMove(from, to),
       (): readonly ListChange[] => [{ type: 'move', from, to }],
     );
   }
 
   set<T = Value>(index: number, value: Storable<T>): Edited {
     return this.edit(
-      () => this.#list.localSet(index, value),
+      () => this.crdt.localSet(index, value),
       (): readonly ListChange[] => [{ type: 'set', index, value }],
     );
   }

@@ -2,7 +2,8 @@ import { checkArgumentCount } from '../../../base/arguments.ts';
 import { assert } from '../../../base/assert.ts';
 import { mapDepthMax, mapKeyBytesMax } from '../../../base/limits.ts';
 import type { MapOp } from '../../map/messages.ts';
-import type { Storable, Value } from '../../value.ts';
+import type { ClearableRegister } from '../../registers/clearable-register.ts';
+import { immutable, type Storable, type Value } from '../../value.ts';
 import { isKey } from '../apply.ts';
 import type { Container } from '../container.ts';
 import {
@@ -66,6 +67,11 @@ const getters: Readonly<
  * separate values.
  */
 export class DocumentMap extends Handle {
+  /** @internal Its journal has the keys under which anything has changed. */
+  get crdt(): Container {
+    return this.container;
+  }
+
   text(key: string): DocumentText {
     checkArgumentCount('map.text(key)', arguments, 1);
     return new DocumentText(this.bindingOf(key, textKind.code));
@@ -92,7 +98,10 @@ export class DocumentMap extends Handle {
 
   /** The value of the register under `key`. */
   get(key: string): Value | undefined {
-    return this.register(key).value;
+    // Asking for the register would create it.
+    const register = this.container.child(key, registerKind.code);
+    if (register === undefined) assert(typeof key === 'string' && isKey(key), keyRule);
+    return immutable((register?.loadedLeaf as ClearableRegister | undefined)?.value);
   }
 
   /** Writes the register under `key`, so the map can be used as one of plain values. */
@@ -132,9 +141,10 @@ export class DocumentMap extends Handle {
   /** The keys under which something is present, in the order of their code units. */
   keys(): string[] {
     const keys: string[] = [];
-    for (const child of this.container.sortedChildren())
-      if (child.present && keys[keys.length - 1] !== child.id.key) keys.push(child.id.key);
-    return keys;
+    for (const [key, named] of this.container.children)
+      if (named instanceof Map ? [...named.values()].some(({ present }) => present) : named.present)
+        keys.push(key);
+    return keys.sort();
   }
 
   /** The kinds of what is present under `key`. */

@@ -14,7 +14,7 @@ abstract class ReadableSet extends Handle {
   }
 
   toJSON(): readonly Value[] {
-    return this.values();
+    return (this.binding.snapshot?.() as readonly Value[] | undefined) ?? this.values();
   }
 
   has(value: Value): boolean {

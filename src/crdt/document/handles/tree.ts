@@ -9,17 +9,20 @@ import { Handle, type Edited } from './handle.ts';
  * plain values by key.
  */
 export class DocumentTree extends Handle {
-  get #tree(): Tree {
+  /** @internal A rollback replaces it. */
+  get crdt(): Tree {
     return this.container.leaf(this.document.context) as Tree;
   }
 
   /** The children of `parent`, in order. */
   children(parent: Parent = 'root'): readonly OpId[] {
-    return this.#tree.children(parent);
+    return this.crdt.children(parent);
   }
 
   /** The root's children, each as `{ id, values, children }`. */
   toJSON(): readonly unknown[] {
+    const snapshot = this.binding.snapshot?.();
+    if (snapshot !== undefined) return snapshot as readonly unknown[];
     // Without recursion: a tree may be thousands of levels deep.
     const levels: unknown[][] = [[]];
     for (const { id, depth } of this.walk()) {
@@ -32,48 +35,48 @@ export class DocumentTree extends Handle {
 
   /** How many children `parent` has. */
   countIn(parent: Parent): number {
-    return this.#tree.countIn(parent);
+    return this.crdt.countIn(parent);
   }
 
   /** Where `node` is; `undefined` if it is unknown here. */
   spotOf(node: OpId): Spot | undefined {
-    return this.#tree.spotOf(node);
+    return this.crdt.spotOf(node);
   }
 
   /** Whether `node` is in the trash, itself or through one of its parents. */
   isDeleted(node: OpId): boolean {
-    return this.#tree.isDeleted(node);
+    return this.crdt.isDeleted(node);
   }
 
   /**
    * Everything in `parent`, with each node before its children. `depth` is 0 for direct children.
    */
   walk(parent: Parent = 'root'): IterableIterator<{ readonly id: OpId; readonly depth: number }> {
-    return this.#tree.walk(parent);
+    return this.crdt.walk(parent);
   }
 
   get(node: OpId, key: string): Value | undefined {
-    return immutable(this.#tree.get(node, key));
+    return immutable(this.crdt.get(node, key));
   }
 
   /** @internal The operation that put `node` where it is. */
   moveOf(node: OpId): OpId {
-    return this.#tree.moveOf(node);
+    return this.crdt.moveOf(node);
   }
 
   /** The operation that last set `key` of `node`. */
   writeOf(node: OpId, key: string): OpId | undefined {
-    return this.#tree.writeOf(node, key);
+    return this.crdt.writeOf(node, key);
   }
 
   /** The values of `node` by key, keys sorted. */
   values(node: OpId): ReadonlyMap<string, Value> {
-    return new Map([...this.#tree.values(node)].map(([key, value]) => [key, immutable(value)]));
+    return new Map([...this.crdt.values(node)].map(([key, value]) => [key, immutable(value)]));
   }
 
   /** Whether `node` can move into `parent` without being inside itself. */
   canMove(node: OpId, parent: Parent): boolean {
-    return this.#tree.canMove(node, parent);
+    return this.crdt.canMove(node, parent);
   }
 
   /** Makes a node and returns its name. This is a transaction of its own, unless one is open. */
@@ -81,7 +84,7 @@ export class DocumentTree extends Handle {
     let made: OpId | undefined;
     this.edit(
       () => {
-        const ops = this.#tree.localCreate(spot, values);
+        const ops = this.crdt.localCreate(spot, values);
         made = { ...ops[0].id };
         return ops;
       },
@@ -92,18 +95,18 @@ export class DocumentTree extends Handle {
 
   /** Moves `node` so that it ends at `spot`: `index` counts its new siblings, not itself. */
   move(node: OpId, spot: Spot): Edited {
-    return this.#moved(node, () => this.#tree.localMove(node, spot));
+    return this.#moved(node, () => this.crdt.localMove(node, spot));
   }
 
   /** Moves `node`, with everything in it, to the trash. */
   delete(node: OpId): Edited {
-    return this.#moved(node, () => this.#tree.localDelete(node));
+    return this.#moved(node, () => this.crdt.localDelete(node));
   }
 
   /** Sets `key` of `node`; without a value, removes it. */
   set(node: OpId, key: string, value?: Value): Edited {
     return this.edit(
-      () => this.#tree.localSet(node, key, value),
+      () => this.crdt.localSet(node, key, value),
       () => setsOf(node, { [key]: value }),
     );
   }

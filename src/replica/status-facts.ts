@@ -9,10 +9,13 @@ export function statusFactsOf(
   },
 ): StatusFacts {
   const { config, commits, devices, freshBatches, loader, peerNetwork, writeQueue } = wiring;
-  const { isBatching, ...facts } = own;
+  const { isBatching, online, signaling, forked, verification } = own;
   const refusal = wiring.ownLog.isShutOut && isBatching ? 'crowded' : writeQueue.failure;
   return {
-    ...facts,
+    online,
+    signaling,
+    forked,
+    verification,
     isLocalOnly: wiring.connection.isLocalOnly,
     replicaId: config.replicaId,
     deviceId: devices.ownId,

@@ -6,6 +6,7 @@ import { checkArgumentCount, checkKnown, checkLength, checkType } from '../base/
 import type { ReplicaId } from '../base/ids.ts';
 import { nameLengthMax } from '../base/limits.ts';
 import { Listeners } from '../base/listeners.ts';
+import { isEqual } from '../base/sharing.ts';
 import { storable, immutable, type Storable, type Value } from '../crdt/value.ts';
 import { cleanName, type Profile } from '../replica/peers/profile.ts';
 import { isolated } from './edits.ts';
@@ -44,7 +45,7 @@ export class Presence {
   readonly #transient: Transient;
   #state: Value | undefined;
   /** Who was there at the last `poll`. */
-  #polled = '[]';
+  #polled: readonly object[] = [];
 
   /** @internal */
   constructor(runtime: SpaceRuntime, transient: Transient, onName: (name: string) => void) {
@@ -122,8 +123,8 @@ export class Presence {
    */
   poll(): void {
     if (this.#readers.size === 0) return;
-    const present = JSON.stringify(this.others().map(other => ({ ...other, state: undefined })));
-    if (present !== this.#polled) queueMicrotask(() => this.changed());
+    const present = this.others().map(other => ({ ...other, state: undefined }));
+    if (!isEqual(present, this.#polled)) queueMicrotask(() => this.changed());
     this.#polled = present;
   }
   /**

@@ -5,6 +5,7 @@
 import { checkArgumentCount, checkKnown, signalOf } from '../base/arguments.ts';
 import { firstPageIdOf, catalogueIdOf, type DocumentId } from '../base/ids.ts';
 import { Listeners } from '../base/listeners.ts';
+import { isEqual } from '../base/sharing.ts';
 import { documentEngine } from '../replica/documents/document-engine.ts';
 import { cleanName } from '../replica/peers/profile.ts';
 import { nobleCrypto } from '../base/crypto.ts';
@@ -99,7 +100,7 @@ export class Space {
   readonly #preloaded = new Set<string>();
   readonly #synced: Synced;
   #status: SpaceStatus | undefined;
-  #reported: string;
+  #reported: SpaceStatus;
   #mustReopen = false;
   #isReportQueued = false;
   #closing: Promise<void> | undefined;
@@ -126,7 +127,7 @@ export class Space {
       names.setName(name);
       entry.setOwnName(name);
     });
-    this.#reported = JSON.stringify(this.status);
+    this.#reported = this.status;
     runtime.use({
       onEffect: ({ type }) => {
         // Subscribers may edit, which must wait until the replica's step is over.
@@ -369,17 +370,15 @@ export class Space {
         mesh.present.size > 0 ||
         (servers.urls.length > 0 && this.#mailbox?.status.isFirstFetchDone === false),
     });
-    if (this.#status === undefined || JSON.stringify(status) !== JSON.stringify(this.#status))
-      this.#status = status;
+    if (this.#status === undefined || !isEqual(status, this.#status)) this.#status = status;
     return this.#status;
   }
   /** Called now, and each time that anything in the status has changed. */
   onStatus(notify: (status: SpaceStatus) => void): () => void {
-    let last: string | undefined;
+    let last: SpaceStatus | undefined;
     return this.watchStatus(status => {
-      const text = JSON.stringify(status);
-      if (text === last) return;
-      last = text;
+      if (isEqual(status, last)) return;
+      last = status;
       notify(status);
     });
   }
@@ -450,9 +449,8 @@ export class Space {
   }
   #report(): void {
     const { status } = this;
-    const text = JSON.stringify(status);
-    if (text !== this.#reported) this.presence.changed();
-    this.#reported = text;
+    if (!isEqual(status, this.#reported)) this.presence.changed();
+    this.#reported = status;
     for (const [notify, last] of [...this.#watchers]) {
       if (last === status || !this.#watchers.has(notify)) continue;
       this.#watchers.set(notify, status);

@@ -11,7 +11,7 @@ import { Writer, decode, type Decoded } from '../../base/codec.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { batchBodyBytesMax, counterMax } from '../../base/limits.ts';
 import type { Context } from '../../crdt/context.ts';
-import { decodeDocumentBatch, encodeDocumentBatch } from '../../crdt/document/batch-codec.ts';
+import { bytesOf, decodeDocumentBatch } from '../../crdt/document/batch-codec.ts';
 import { Document, type DocumentOptions } from '../../crdt/document/document.ts';
 import { decodeDocument, encodeDocument } from '../../crdt/document/state-codec.ts';
 import type { DocumentBatch } from '../../crdt/document/messages.ts';
@@ -52,7 +52,7 @@ const inLog: DocumentOptions = { history: false, isOrdered: true };
 
 export const documentEngine: DocumentEngine = {
   open: context => new Document({ ...context, erasedNameOf }, inLog),
-  write: batch => new Writer().varUint(batch.firstCounter).bytes(encodeDocumentBatch(batch)).finish(),
+  write: batch => new Writer().varUint(batch.firstCounter).bytes(bytesOf(batch)).finish(),
   read: (bytes, author) => {
     const head = decode(bytes, reader => ({
       firstCounter: reader.varUint(counterMax),

@@ -2,6 +2,7 @@
  * The parts of a space in the form that view libraries want: a subscription, and a value that keeps
  * its identity until it changes.
  */
+import { isEqual } from '../../base/sharing.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { Present } from '../presence.ts';
 import type { Space } from '../space.ts';
@@ -35,7 +36,7 @@ export function presenceSource({ presence }: Space): Source<readonly Present[]> 
     subscribe: notify => presence.subscribe(notify),
     get() {
       const others = presence.others();
-      return JSON.stringify(others) === JSON.stringify(last) ? last : (last = others);
+      return isEqual(others, last) ? last : (last = others);
     },
   };
 }

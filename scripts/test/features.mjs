@@ -78,6 +78,7 @@ export const FEATURES = [
   ['the library in a page, with React hooks', 'peerloom/space peerloom/react', 'e2e/library/react.spec.ts › two browsers share, undo and claim in a production'],
   ['the Lit controller', 'peerloom/lit peerloom/testing', 'src/space/values.test.ts a Lit controller'],
   ['a program’s maps, and its mistakes', 'peerloom/space', 'src/space/values/space-map.test.ts'],
+  ['patched snapshots', 'peerloom/space peerloom/workspace', 'src/space/values/snapshot.test.ts'],
   ['spaces by name', 'peerloom/space', 'src/space/directory.test.ts'],
   ['collections, and undo by gesture', 'peerloom/space', 'src/space/collection.test.ts'],
   ['opening a space in React, and deleting a copy', 'peerloom/react', 'src/space/tab/everyday.test.ts'],

@@ -3,7 +3,6 @@ import { checkArgumentCount, checkKnown } from '../base/arguments.ts';
 import type { DocumentId } from '../base/ids.ts';
 import type { Document, HeldTransaction } from '../crdt/document/document.ts';
 import type { DocumentCounter } from '../crdt/document/handles/counter.ts';
-import type { DocumentMap } from '../crdt/document/handles/map.ts';
 import type { DocumentChange } from '../crdt/document/messages.ts';
 import type { Savepoint } from '../crdt/document/rollback.ts';
 import { documentEngine } from '../replica/documents/document-engine.ts';
@@ -16,7 +15,7 @@ import { Collection, type CollectionOptions } from './values/collection.ts';
 import { exposeContent } from './values/content.ts';
 import { PathBinding } from './values/path-binding.ts';
 import { shownChanges } from './values/shown-changes.ts';
-import { SnapshotCache } from './values/snapshot.ts';
+import { MapSnapshot } from './values/snapshot.ts';
 import { SpaceMap } from './values/space-map.ts';
 import type {
   CollectionName,
@@ -80,17 +79,18 @@ export class SpaceDocument<Shape = unknown> {
   readonly #textIdOf: (name: string) => DocumentId;
   readonly #spoilt: () => void;
   readonly #texts = new Map<string, SpaceText>();
-  readonly #snapshot = new SnapshotCache();
+  readonly #snapshot = new MapSnapshot();
   readonly #undo = new UndoStacks();
   /** For each subscriber, the changes that it has not been notified of yet. */
   readonly #queues = new Map<Subscriber, SpaceChange[]>();
   /** The replica's document, as it was last used. */
   #known: Document | undefined;
-  readonly #root: DocumentMap = new SpaceMap(
+  readonly #root = new SpaceMap(
     new PathBinding(
       exposeContent({
         document: () => this.#document,
         edit: (edits: () => void) => this.#edit(edits),
+        snapshot: () => this.#snapshot,
         toJSON: () => this.toJSON(),
       }),
     ),
@@ -106,8 +106,6 @@ export class SpaceDocument<Shape = unknown> {
   /** Its edits in the open transaction. */
   #held: HeldTransaction | undefined;
   #isReverting = false;
-  /** Snapshots that were taken inside transactions. */
-  #uncommittedReads = 0;
 
   /**
    * `spoilt`: called if what is shown here is not what is stored.
@@ -172,13 +170,11 @@ export class SpaceDocument<Shape = unknown> {
     this.#held ??= this.#document.hold();
     const savepoint = this.#held.savepoint();
     const dropSteps = this.#undo.savepoint();
-    const reads = this.#uncommittedReads;
     return {
       ...savepoint,
       rollBack: () => {
         savepoint.rollBack();
         dropSteps();
-        if (this.#uncommittedReads > reads) this.#snapshot.invalidateAll();
       },
     };
   }
@@ -202,7 +198,6 @@ export class SpaceDocument<Shape = unknown> {
     checkKnown('document.collection()', options, ['texts']);
     const host = {
       root: this.#root,
-      snapshot: () => this.toJSON(),
       atomically: <Result>(edits: () => Result) => this.atomically(edits),
       undo: this.#undo,
     };
@@ -211,7 +206,7 @@ export class SpaceDocument<Shape = unknown> {
   /** A map of plain values, and of further maps, lists and the rest. */
   map<Name extends NameOf<Shape, 'map'>>(name: Name): MapAt<Shape, Name> {
     checkOnlyName('map', arguments);
-    return this.#root.map(name) as MapAt<Shape, Name>;
+    return this.#root.map(name) as unknown as MapAt<Shape, Name>;
   }
   /** A list of plain values that can be moved. */
   list<Name extends NameOf<Shape, 'list'>>(name: Name): ListAt<Shape, Name> {
@@ -251,11 +246,6 @@ export class SpaceDocument<Shape = unknown> {
    */
   toJSON(): Snapshot<Shape> {
     const { containers } = this.#document;
-    // A transaction reports its changes only when it ends.
-    if (this.#held !== undefined) {
-      this.#uncommittedReads++;
-      this.#snapshot.invalidateAll();
-    }
     return this.#snapshot.read({ container: containers, fields: undefined }) as Snapshot<Shape>;
   }
 
@@ -334,7 +324,6 @@ export class SpaceDocument<Shape = unknown> {
     return this.#queues.keys();
   }
   #changed(changes: readonly DocumentChange[], local: boolean): void {
-    for (const change of changes) this.#snapshot.invalidate(change);
     if (this.#queues.size === 0) return;
     for (const change of shownChanges(this.#values.document, changes)) this.#queue({ ...change, local });
   }
@@ -346,7 +335,6 @@ export class SpaceDocument<Shape = unknown> {
     const { document } = this.#values;
     if (document === this.#known) return document;
     this.#known = document;
-    this.#snapshot.invalidateAll();
     this.#undo.record(document);
     document.subscribe(({ local, changes }) => {
       if (!local) return;

@@ -31,7 +31,18 @@ const tagPattern = /^[vrds][\w.-]{0,28}$/;
 
 const isNoDeletion = (tag: string | undefined): boolean => tag?.startsWith(letters.deleted) !== true;
 
-export const newGeneration = (): string => toBase64Url(crypto.getRandomValues(new Uint8Array(6)));
+/** A call of `getRandomValues` costs a fifth of a write, however few bytes it gives. */
+let unusedRandom = /* @__PURE__ */ new Uint8Array();
+
+/** For ids, not for secrets. */
+export function randomBytes(length: number): Uint8Array {
+  if (unusedRandom.length < length) unusedRandom = crypto.getRandomValues(new Uint8Array(1024));
+  const bytes = unusedRandom.subarray(0, length);
+  unusedRandom = unusedRandom.subarray(length);
+  return bytes;
+}
+
+export const newGeneration = (): string => toBase64Url(randomBytes(6));
 
 /**
  * Devices that delete the same write at once agree on it, so neither loses what it writes there next.

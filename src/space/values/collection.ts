@@ -1,12 +1,16 @@
 /** `Collection`: ordered records whose fields merge separately. collection-layout.ts has the stored form. */
 import { checkArgumentCount, checkType } from '../../base/arguments.ts';
 import { toHex } from '../../base/bytes.ts';
+import { isEqual } from '../../base/sharing.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { DocumentText } from '../../crdt/document/handles/text.ts';
-import { storable, valueKey, type Value } from '../../crdt/value.ts';
+import { storable, type Value } from '../../crdt/value.ts';
+import type { IdListView } from '../../crdt/views/id-list-view.ts';
 import { diffText } from '../text-diff.ts';
-import { liveIds, partsOf } from './collection-layout.ts';
+import { randomBytes } from './cells.ts';
+import { partsOf } from './collection-layout.ts';
 import { exposeContent } from './content.ts';
+import type { SpaceMap } from './space-map.ts';
 import type { Frozen } from './typed.ts';
 import type { UndoStacks } from './undo.ts';
 
@@ -28,8 +32,7 @@ export interface CollectionOptions<Item = AnyRecord> {
 
 /** @internal */
 export interface CollectionHost {
-  readonly root: DocumentMap;
-  snapshot(): unknown;
+  readonly root: SpaceMap;
   atomically<Result>(edits: () => Result): Result;
   readonly undo: UndoStacks;
 }
@@ -42,6 +45,10 @@ function checkFields(fields: unknown): void {
   // The contents of an array, a Map or a Date are no fields.
   if (typeof fields !== 'object' || fields === null || Symbol.iterator in fields || fields instanceof Date)
     throw new TypeError('a record is an object of fields, such as { title: "Milk" }');
+}
+
+function checkIndex(index: number): void {
+  if (!Number.isInteger(index)) throw new TypeError(`index must be a whole number; got ${String(index)}`);
 }
 
 /**
@@ -68,6 +75,7 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
   readonly name: string;
   readonly #host: CollectionHost;
   readonly #texts: readonly string[];
+  readonly #map: SpaceMap;
   readonly #parts: ReturnType<typeof partsOf>;
 
   /** @internal */
@@ -77,19 +85,22 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
     if (!Array.isArray(texts))
       throw new TypeError(`texts must be an array of fields' names, such as ['body']; got ${typeof texts}`);
     this.#texts = texts;
-    this.#parts = partsOf(host.root.map(name));
+    this.#map = host.root.map(name);
+    this.#parts = partsOf(this.#map);
     exposeContent(this);
   }
 
   /** The records in order, as in the document's snapshot. Those that have not changed keep their identity. */
   toJSON(): readonly Frozen<Item>[] {
-    const { order } = this.#parts;
-    const records = (this.#host.snapshot() as Record<string, unknown>)[this.name];
-    return order.present && Array.isArray(records) ? (records as Frozen<Item>[]) : none;
+    return this.#view?.items() ?? none;
   }
   /** `undefined` if there is no such record, or it is deleted. */
   get(id: string): Frozen<Item> | undefined {
-    return this.toJSON().find(record => (record as AnyRecord).id === id);
+    return this.#view?.get(id);
+  }
+  /** Undefined until the first record is added. */
+  get #view(): IdListView<Frozen<Item>> | undefined {
+    return this.#map.records as IdListView<Frozen<Item>> | undefined;
   }
 
   /** Adds a record at `index`, by default at the end. Returns its new id. */
@@ -99,13 +110,15 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
       throw new TypeError(
         'collection.add() takes no field "id": it returns the new record’s id. Name the field otherwise, or keep records with ids of your own in a map',
       );
-    const id = toHex(crypto.getRandomValues(new Uint8Array(idBytes)));
+    if (index !== undefined) checkIndex(index);
+    const id = toHex(randomBytes(idBytes));
     // An undo only flags it. Taking its fields back would leave a part of it for a redo.
     const step = { run: () => void this.#parts.deleted.add(id) };
     this.#host.atomically(() =>
       this.#host.undo.replacedBy(step, () => {
         const { order } = this.#parts;
-        order.insert(index === undefined ? order.length : this.#gapAt(index), id);
+        const gap = index === undefined ? order.length : this.#view?.storedIndexAt(Math.max(0, index));
+        order.insert(gap ?? 0, id);
         this.#write(id, fields);
       }),
     );
@@ -128,15 +141,15 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
 
   /** Moves a record so that it has `index`, or is first or last if that is outside. False if it is deleted. */
   move(id: string, index: number): boolean {
-    if (!this.#exists(id, 'move')) return false;
-    const { order, deleted } = this.#parts;
-    const stored = order.toArray();
-    const from = stored.indexOf(id);
-    const gap = this.#gapAt(index, id);
-    const to = gap > from ? gap - 1 : gap;
-    const passed = stored.slice(Math.min(from, to), Math.max(from, to) + 1);
+    const view = this.#view;
+    if (!this.#exists(id, 'move') || view === undefined) return false;
+    checkIndex(index);
+    const from = view.indexOf(id);
+    const to = Math.max(0, Math.min(index, view.length - 1));
     // Passing only deleted records would be a step for undo that shows nothing.
-    if (liveIds(passed, deleted.values()).length > 1) order.move(from, to);
+    if (to === from) return true;
+    const stored = to < from ? view.storedIndexAt(to) : view.storedIndexAt(to + 1) - 1;
+    this.#parts.order.move(view.storedIndexAt(from), stored);
     return true;
   }
 
@@ -152,37 +165,28 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
   text(id: string, field: TextField<Item>): DocumentText {
     checkArgumentCount('collection.text(id, field)', arguments, 2);
     this.#exists(id, 'text');
-    if (!this.#isText(id, field))
+    const record = this.#parts.records.map(id);
+    if (!this.#isText(record, field))
       throw new TypeError(
         `"${field}" is no text; ask for collection('${this.name}', { texts: ['${field}'] })`,
       );
-    return this.#parts.records.map(id).text(field);
+    return record.text(field);
   }
 
   #exists(id: string, call: string): boolean {
     checkType('id', id, 'string');
-    const { order, deleted } = this.#parts;
-    const isKnown = order.toArray().includes(id);
+    const view = this.#view;
     // An erasure removes the ids of deleted records, so one of the right form may be such a record's.
-    if (!isKnown && !idPattern.test(id))
+    if (view?.has(id) !== true && !idPattern.test(id))
       throw new RangeError(
         `collection('${this.name}').${call}() takes an id that add() has returned; got ${JSON.stringify(id)}`,
       );
-    return isKnown && !deleted.has(id);
-  }
-
-  /** The gap in the stored order before the record that has `index` among those other than `moved`. */
-  #gapAt(index: number, moved?: string): number {
-    if (!Number.isInteger(index)) throw new TypeError(`index must be a whole number; got ${String(index)}`);
-    const { order, deleted } = this.#parts;
-    const stored = order.toArray();
-    const next = liveIds(stored, deleted.values()).filter(id => id !== moved)[Math.max(0, index)];
-    return next === undefined ? stored.length : stored.indexOf(next);
+    return view?.isShown(id) === true;
   }
 
   /** A stored field keeps its kind, whatever this program's options say. */
-  #isText(id: string, field: string): boolean {
-    const [kind] = this.#parts.records.map(id).kinds(field);
+  #isText(record: DocumentMap, field: string): boolean {
+    const [kind] = record.kinds(field);
     return kind === undefined ? this.#texts.includes(field) : kind === 'text';
   }
 
@@ -191,14 +195,13 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
     for (const [field, value] of Object.entries(fields) as [string, unknown][]) {
       if (field === 'id') continue;
       if (value === undefined) record.delete(field);
-      else if (this.#isText(id, field)) {
+      else if (this.#isText(record, field)) {
         checkType(`the text "${field}"`, value, 'string');
         this.#setText(id, field, value as string);
       } else {
-        const stored = record.get(field);
         const next = storable(value as Value);
         // Writing an unchanged field again would overwrite someone's concurrent change.
-        if (stored === undefined || valueKey(stored) !== valueKey(next)) record.set(field, next);
+        if (!isEqual(record.get(field), next)) record.set(field, next);
       }
     }
   }

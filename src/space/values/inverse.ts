@@ -2,6 +2,7 @@
  * The inverse of each local edit. An inverse is an ordinary edit that is computed when it is needed,
  * so peers need to know nothing of undo. It leaves alone what others have overwritten since.
  */
+import { isEqual } from '../../base/sharing.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document, LocalEdit } from '../../crdt/document/document.ts';
@@ -12,7 +13,7 @@ import { kindName, mapCode } from '../../crdt/document/kinds.ts';
 import { pathOf } from '../../crdt/document/messages.ts';
 import type { ListChange } from '../../crdt/list/messages.ts';
 import type { Parent, Spot, TreeChange } from '../../crdt/tree/messages.ts';
-import { valueKey, type Value } from '../../crdt/value.ts';
+import type { Value } from '../../crdt/value.ts';
 import { cellOf, writeCell, type Cell } from './cells.ts';
 
 /** @internal */
@@ -31,8 +32,6 @@ type Steps = () => readonly Step[];
 type Successors = Map<string, OpId>;
 
 const nameOf = (id: OpId | Parent): string => (typeof id === 'string' ? id : opKey(id));
-const isEqual = (a: Value | undefined, b: Value | undefined): boolean =>
-  a === undefined || b === undefined ? a === b : valueKey(a) === valueKey(b);
 const isSameCell = (a: Cell | undefined, b: Cell | undefined): boolean =>
   a?.type === b?.type && a?.generation === b?.generation && isEqual(a?.value, b?.value);
 /** Paths here have the stored keys, so a step stays with the generation that its edit went into. */

@@ -10,10 +10,13 @@ import { logContext } from '../../crdt/log-context.ts';
 import type { Value } from '../../crdt/value.ts';
 import { collectionKeys } from './collection-layout.ts';
 import { keysOf, kindsFor, mapIn, slotOf, type MapView, type Slot } from './slots.ts';
+import { MapSnapshot, type Reader } from './snapshot.ts';
 
 /** @internal */
 export interface ValuesHost {
   toJSON(): unknown;
+  /** The reader of the root. */
+  snapshot(): MapSnapshot;
   /** A key change replaces it. */
   document(): Document;
   /** Runs `edits` in the open transaction, or else in a new one. */
@@ -59,6 +62,22 @@ export class PathBinding implements Binding {
   /** Not for the root. */
   get slot(): Slot {
     return slotOf((this.#parent as PathBinding).view, this.#key);
+  }
+
+  /** What keeps the snapshot of the value that the path shows, whatever its kind is. */
+  get reader(): Reader | undefined {
+    if (this.#parent === undefined) return this.host.snapshot();
+    const { reader, view } = this.#parent;
+    return reader instanceof MapSnapshot
+      ? reader.readerAt(view, this.#key, slotOf(view, this.#key))
+      : undefined;
+  }
+
+  snapshot(): unknown {
+    const { reader, view } = this.#parent as PathBinding;
+    const slot = slotOf(view, this.#key);
+    const isShown = reader instanceof MapSnapshot && slot.kind === kindName(this.#kind);
+    return isShown ? reader.readAt(view, this.#key, slot) : undefined;
   }
 
   get container(): Container {

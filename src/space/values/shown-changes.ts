@@ -1,11 +1,11 @@
 /** Translates the changes of stored containers into those of the keys that a program sees. */
 import type { Document } from '../../crdt/document/document.ts';
-import { kindName, registerKind } from '../../crdt/document/kinds.ts';
+import { registerKind } from '../../crdt/document/kinds.ts';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
 import type { MapChange } from '../../crdt/map/messages.ts';
 import type { Value } from '../../crdt/value.ts';
-import { keyOf, mapIn, slotOf, type MapView } from './slots.ts';
-import { snapshotAt } from './snapshot.ts';
+import { containerOf, keyOf, mapIn, slotOf, type MapView } from './slots.ts';
+import { MapSnapshot } from './snapshot.ts';
 
 interface ShownMap {
   readonly view: MapView;
@@ -28,19 +28,19 @@ function shownMap(document: Document, storedPath: readonly string[]): ShownMap |
 
 /** What a write of the cell under `key` has left there. `isNew`: its register was absent. */
 function replacement({ view, path }: ShownMap, key: string, isNew: boolean): DocumentChange[] {
-  const { kind, cell, storedKey } = slotOf(view, key);
+  const slot = slotOf(view, key);
+  const { kind, cell } = slot;
   const presence = (code: number, present: boolean): DocumentChange => ({
     path,
     kind: 'map',
     changes: [{ key, kind: code, present }],
   });
   if (kind === undefined) return [presence(Number(cell?.value ?? registerKind.code), false)];
-  const value = snapshotAt(view, key) as Value;
+  const value = new MapSnapshot().readAt(view, key, slot) as Value;
   const written = { path: [...path, key], kind: 'register', changes: [{ value }] };
   const isInherited = view.fields !== undefined && Object.hasOwn(view.fields, key);
   if (isInherited || !(isNew || cell === undefined || cell.isRevival === true)) return [written];
-  const shown = view.container?.under(storedKey).find(({ id }) => kindName(id.kind) === kind);
-  return [presence(shown?.id.kind ?? registerKind.code, true), written];
+  return [presence(containerOf(view, slot)?.id.kind ?? registerKind.code, true), written];
 }
 
 /**

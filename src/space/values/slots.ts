@@ -72,10 +72,10 @@ export function kindsFor(base: Value): readonly string[] {
  * @internal
  */
 export function kindsUnder(map: Container | undefined, storedKey: string): string[] {
-  return (map?.under(storedKey) ?? [])
-    .filter(({ id, present }) => present && id.kind !== registerKind.code)
-    .map(({ id }) => kindName(id.kind))
-    .sort();
+  const kinds: string[] = [];
+  for (const { id, present } of map?.under(storedKey) ?? [])
+    if (present && id.kind !== registerKind.code) kinds.push(kindName(id.kind));
+  return kinds.length > 1 ? kinds.sort() : kinds;
 }
 
 function erasedCell(map: Container | undefined, key: string): Cell | undefined {
@@ -86,17 +86,28 @@ function erasedCell(map: Container | undefined, key: string): Cell | undefined {
 /** @internal */
 export function slotOf({ container, fields }: MapView, key: string): Slot {
   const cell = cellOf(container?.child(key, registerKind.code)) ?? erasedCell(container, key);
-  const slotAt = (storedKey: string, base: Value | undefined): Slot => {
-    const kinds = kindsUnder(container, storedKey);
-    const kind =
-      base === undefined ? kinds[0] : (kinds.find(one => kindsFor(base).includes(one)) ?? 'register');
-    return { storedKey, base, kind, cell };
-  };
-  if (cell === undefined) return slotAt(key, fields && Object.hasOwn(fields, key) ? fields[key] : undefined);
+  if (cell === undefined)
+    return slotAt(container, key, fields && Object.hasOwn(fields, key) ? fields[key] : undefined, cell);
   if (cell.type === 'shared' && kindsUnder(container, key).some(kind => kind < 'register'))
-    return slotAt(key, undefined);
-  return slotAt(storedKeyOf(key, cell.generation), cell.type === 'deleted' ? undefined : cell.value);
+    return slotAt(container, key, undefined, cell);
+  const base = cell.type === 'deleted' ? undefined : cell.value;
+  return slotAt(container, storedKeyOf(key, cell.generation), base, cell);
 }
+
+function slotAt(map: Container | undefined, storedKey: string, base: Slot['base'], cell: Slot['cell']): Slot {
+  if (base === undefined) return { storedKey, base, kind: kindsUnder(map, storedKey)[0], cell };
+  const fitting = kindsFor(base);
+  const edited =
+    fitting.length === 0 ? undefined : kindsUnder(map, storedKey).find(one => fitting.includes(one));
+  return { storedKey, base, kind: edited ?? 'register', cell };
+}
+
+/**
+ * The container of the kind that `slot` shows; undefined for an unedited plain value.
+ * @internal
+ */
+export const containerOf = ({ container }: MapView, { storedKey, kind }: Slot): Container | undefined =>
+  kind === 'register' ? undefined : container?.under(storedKey).find(({ id }) => kindName(id.kind) === kind);
 
 /** @internal */
 export const mapIn = ({ container }: MapView, { storedKey, base }: Slot): MapView => ({
@@ -108,13 +119,13 @@ export const mapIn = ({ container }: MapView, { storedKey, base }: Slot): MapVie
  * Every key that may be present, in the order of their code units.
  * @internal
  */
-export function candidateKeys({ container, fields = {} }: MapView): string[] {
-  const keys = new Set(Object.keys(fields));
+export function candidateKeys({ container, fields }: MapView): string[] {
+  const keys = fields === undefined ? [] : Object.keys(fields);
   for (const [storedKey, named] of container?.children ?? []) {
     const key = named instanceof Map || named.present ? keyOf(storedKey) : undefined;
-    if (key !== undefined) keys.add(key);
+    if (key !== undefined) keys.push(key);
   }
-  return [...keys].sort();
+  return keys.sort().filter((key, at) => key !== keys[at - 1]);
 }
 
 /** @internal */

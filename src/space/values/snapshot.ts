@@ -1,177 +1,152 @@
 /**
- * Immutable snapshots of a document. Only what a change has touched is read again, and whatever is
- * still equal is the same object as in the last snapshot, so that views can skip it.
+ * Immutable snapshots of a document. Each value has a reader that keeps its last snapshot, and patches it with
+ * the changes in the value's journal. Whatever is still equal stays the same object, so that views can skip it.
  */
-import { opKey } from '../../crdt/context.ts';
+import { shared } from '../../base/sharing.ts';
+import { SortedItems } from '../../base/sorted-items.ts';
 import type { Container } from '../../crdt/document/container.ts';
-import { kindName, mapCode } from '../../crdt/document/kinds.ts';
-import type { DocumentChange } from '../../crdt/document/messages.ts';
+import { listKind, mapName, setKind } from '../../crdt/document/kinds.ts';
+import { JournalCursor } from '../../crdt/journal.ts';
 import type { List } from '../../crdt/list/list.ts';
 import type { ORSet } from '../../crdt/sets/or-set.ts';
-import type { Text } from '../../crdt/text/text.ts';
-import type { Tree } from '../../crdt/tree/tree.ts';
-import { immutable, valueKey, type Value } from '../../crdt/value.ts';
-import { RecordsCache } from './records.ts';
+import type { Value } from '../../crdt/value.ts';
+import { IdListView } from '../../crdt/views/id-list-view.ts';
 import { collectionKeys } from './collection-layout.ts';
-import { candidateKeys, keyOf, mapIn, slotOf, type MapView, type Slot } from './slots.ts';
-import type { TreeNode } from './typed.ts';
+import { leafSnapshots, plainSnapshotOf, type LeafSnapshot } from './leaf-snapshots.ts';
+import { candidateKeys, containerOf, keyOf, mapIn, slotOf, type MapView, type Slot } from './slots.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/**
- * What is under one key, uncached.
- * @internal
- */
-export const snapshotAt = (map: MapView, key: string): unknown => new SnapshotCache().readAt(map, key);
+/** Follows the keys of a map. */
+class KeyCursor {
+  readonly #cursor = new JournalCursor<string>();
+  #fields: MapView['fields'];
 
-/**
- * The last snapshot of what is under one key, or of the root.
- * @internal
- */
-export class SnapshotCache {
-  /** Undefined if the key is absent. */
-  #kind: string | undefined = 'map';
-  #value: unknown;
-  #isStale = true;
-  #children = new Map<string, SnapshotCache>();
-  #size = 0;
-  #nodes = new Map<string, TreeNode>();
-  #records: RecordsCache | undefined;
+  /** The keys that may show something else than at the last call; undefined for all. */
+  take({ container, fields }: MapView): readonly string[] | undefined {
+    const keys = this.#cursor.take(container)?.map(keyOf);
+    const isSameBase = fields === this.#fields;
+    this.#fields = fields;
+    // The list of erased keys belongs to no key, and bears on all.
+    return isSameBase && keys?.includes(undefined) === false ? (keys as string[]) : undefined;
+  }
+}
 
-  /** `change`: with the stored keys. */
-  invalidate(change: DocumentChange, depth = 0): void {
-    this.#isStale = true;
-    const next = change.path[depth];
-    if (next !== undefined) this.#child(next)?.invalidate(change, depth + 1);
-    // A key that was replaced has lost its contents without further changes.
-    else if (change.kind === 'register') this.invalidateAll();
-    else if (change.kind === 'map')
-      for (const one of change.changes) if ('present' in one) this.#child(one.key)?.invalidateAll();
-  }
-  invalidateAll(): void {
-    this.#isStale = true;
-    for (const child of this.#children.values()) child.invalidateAll();
-  }
-  #child(storedKey: string): SnapshotCache | undefined {
-    const key = keyOf(storedKey);
-    // The list of erased keys bears on all others.
-    if (key === undefined) this.invalidateAll();
-    return key === undefined ? undefined : this.#children.get(key);
+const collection = 'collection';
+
+/** @internal */
+export class MapSnapshot {
+  readonly #cursor = new KeyCursor();
+  /** Of a collection's record, which has it as a field. */
+  readonly #id: string | undefined;
+  readonly #entries = new SortedItems<unknown>();
+  /** For the keys that hold something with parts of its own. */
+  #readers: Map<string, { readonly kind: string; readonly reader: Reader }> | undefined;
+  /** Undefined once `#entries` differ from it. */
+  #value: Fields | undefined;
+
+  constructor(id?: string) {
+    this.#id = id;
   }
 
   read(map: MapView): Fields {
-    if (!this.#isStale) return this.#value as Fields;
-    const children = new Map<string, SnapshotCache>();
-    const entries: [string, unknown][] = [];
-    for (const key of candidateKeys(map)) {
-      const child = this.#children.get(key) ?? new SnapshotCache();
-      const value = child.readAt(map, key);
-      children.set(key, child);
-      if (value !== undefined) entries.push([key, value]);
+    this.#update(map);
+    if (this.#value !== undefined) return this.#value;
+    const { keys, items } = this.#entries;
+    const value: Record<string, unknown> = {};
+    // A loop takes a sixth of the time that spreading the last snapshot would.
+    for (let at = 0; at < keys.length; at++) {
+      const key = keys[at] as string;
+      if (key === '__proto__') Object.defineProperty(value, key, { value: items[at], enumerable: true });
+      else value[key] = items[at];
     }
-    const last = this.#value as Fields | undefined;
-    const isSame =
-      last !== undefined &&
-      entries.length === this.#size &&
-      entries.every(([key, value]) => Object.hasOwn(last, key) && Object.is(last[key], value));
-    if (!isSame) this.#value = Object.freeze(Object.fromEntries(entries));
-    this.#children = children;
-    this.#size = entries.length;
-    this.#isStale = false;
-    return this.#value as Fields;
+    if (this.#id !== undefined) value.id = this.#id;
+    return (this.#value = Object.freeze(value));
   }
 
-  /** Undefined if the key is absent. */
-  readAt(map: MapView, key: string): unknown {
-    if (this.#isStale) this.#refresh(map, slotOf(map, key));
-    const value = this.#value as Fields;
-    const isCollection = this.#kind === 'map' && Array.isArray(value[collectionKeys.order]);
-    return isCollection ? (this.#records ??= new RecordsCache()).read(value) : value;
+  keys(map: MapView): string[] {
+    this.#update(map);
+    return this.#entries.keys.slice();
   }
 
-  #refresh(map: MapView, slot: Slot): void {
-    const { kind, storedKey, base } = slot;
-    if (kind !== this.#kind) {
-      this.#kind = kind;
-      this.#value = undefined;
-      this.#children.clear();
-    }
-    const last = this.#value;
-    if (kind === kindName(mapCode)) this.read(mapIn(map, slot));
-    else if (kind === 'register') this.#value = equalOr(last as Value | undefined, immutable(base ?? null));
-    else if (kind !== undefined) {
-      const container = map.container?.under(storedKey).find(({ id }) => kindName(id.kind) === kind);
-      this.#value = this.#readLeaf(container as Container, kind, base);
-    }
-    this.#isStale = false;
+  /** What is under one key; undefined if it is absent. It reads no other key. */
+  readAt(map: MapView, key: string, slot = slotOf(map, key)): unknown {
+    const reader = this.readerAt(map, key, slot);
+    if (reader instanceof MapSnapshot || reader instanceof RecordsSnapshot)
+      return reader.read(mapIn(map, slot));
+    if (slot.kind === undefined) return undefined;
+    const leaf = containerOf(map, slot)?.loadedLeaf;
+    return reader?.read(leaf) ?? shared(this.#entries.get(key), plainSnapshotOf(slot, leaf));
   }
 
-  /** Null for a kind of a later version. */
-  #readLeaf({ loadedLeaf: leaf }: Container, kind: string, base: Value | undefined): unknown {
-    const last = this.#value;
-    // A value that was only touched has no state yet.
-    const itemsOf = (items: readonly Value[] = []): unknown =>
-      sharedItems(last as readonly Value[] | undefined, items.map(immutable));
-    switch (kind) {
-      case 'list':
-        return itemsOf((leaf as List | undefined)?.toArray());
-      case 'or-set':
-      case 'g-set':
-      case '2p-set':
-      case 'mv-register':
-        return itemsOf((leaf as Pick<ORSet, 'values'> | undefined)?.values());
-      case 'tree':
-        return sameOr(last, leaf === undefined ? [] : this.#readTree(leaf as Tree));
-      case 'counter':
-      case 'g-counter':
-        return ((leaf as { readonly value: number } | undefined)?.value ?? 0) + Number(base ?? 0);
-      case 'text':
-        return (leaf as Text | undefined)?.toString() ?? '';
-      default:
-        return null;
-    }
+  /** Undefined if the key is absent, or its value has no parts that could be patched. */
+  readerAt(map: MapView, key: string, slot: Slot): Reader | undefined {
+    const isCollection = slot.kind === mapName && orderOf(mapIn(map, slot)) !== undefined;
+    const kind = isCollection ? collection : (slot.kind ?? '');
+    const known = this.#readers?.get(key);
+    if (known?.kind === kind) return known.reader;
+    const Class = isCollection ? RecordsSnapshot : kind === mapName ? MapSnapshot : leafSnapshots.get(kind);
+    const reader = Class && new Class();
+    if (reader === undefined) this.#readers?.delete(key);
+    else (this.#readers ??= new Map()).set(key, { kind, reader });
+    return reader;
   }
 
-  /** Children before their parents, without recursion: a tree may be thousands of levels deep. */
-  #readTree(tree: Tree): TreeNode[] {
-    const nodes = new Map<string, TreeNode>();
-    const levels: TreeNode[][] = [];
-    for (const { id, depth } of [...tree.walk('root')].reverse()) {
-      const name = opKey(id);
-      const last = this.#nodes.get(name);
-      const children = sameOr(last?.children, (levels[depth + 1] ?? []).reverse());
-      const stored = [...tree.values(id)].map(([key, value]) => [key, immutable(value)] as const);
-      const values = equalOr(last?.values, Object.freeze(Object.fromEntries(stored)));
-      const isSame = last?.children === children && last.values === values;
-      const node = isSame
-        ? last
-        : Object.freeze({ id: last?.id ?? Object.freeze({ ...id }), values, children });
-      nodes.set(name, node);
-      levels[depth + 1] = [];
-      (levels[depth] ??= []).push(node);
-    }
-    this.#nodes = nodes;
-    return (levels[0] ?? []).reverse();
+  #update(map: MapView): void {
+    const changed = this.#cursor.take(map);
+    if (changed?.length === 0) return;
+    const known = this.#entries.keys;
+    const isFirst = changed === undefined && known.length === 0;
+    for (const key of isFirst ? candidateKeys(map) : new Set(changed ?? [...candidateKeys(map), ...known]))
+      if (this.#entries.set(key, this.readAt(map, key))) this.#value = undefined;
   }
 }
 
-function equalOr<V extends Value>(last: V | undefined, next: V): V {
-  return last !== undefined && (last === next || valueKey(last) === valueKey(next)) ? last : next;
-}
+/** @internal */
+export type Reader = MapSnapshot | RecordsSnapshot | LeafSnapshot;
 
-/** `last` if it has the very same items, or else `next`, frozen. */
-function sameOr<Item>(last: unknown, next: readonly Item[]): readonly Item[] {
-  const isSame =
-    Array.isArray(last) && last.length === next.length && next.every((item, at) => Object.is(item, last[at]));
-  return isSame ? (last as Item[]) : Object.freeze(next);
+/** The part of a collection under `key`, unless some writer has put another kind there. */
+function partOf(map: MapView, key: string, kind: string): Container | undefined {
+  const slot = slotOf(map, key);
+  return slot.kind === kind ? containerOf(map, slot) : undefined;
 }
+const orderOf = (map: MapView): Container | undefined =>
+  map.container?.children.has(collectionKeys.order) === true
+    ? partOf(map, collectionKeys.order, listKind.name)
+    : undefined;
 
-/** Most items are the same objects already. Those with bytes are copies, and are matched by content. */
-function sharedItems(last: readonly Value[] | undefined, next: readonly Value[]): readonly Value[] {
-  const [before, after] = [new Set(last), new Set(next)];
-  const gone = new Map(last?.filter(item => !after.has(item)).map(item => [valueKey(item), item]));
-  const shared = next.map(item =>
-    gone.size === 0 || before.has(item) ? item : (gone.get(valueKey(item)) ?? item),
+/**
+ * The records of a collection (collection-layout.ts). Deleted ones are never read.
+ * @internal
+ */
+export class RecordsSnapshot {
+  readonly #cursor = new JournalCursor<string>();
+  readonly #recordsCursor = new KeyCursor();
+  readonly #deletedCursor = new JournalCursor<Value>();
+  readonly #readers = new Map<string, MapSnapshot>();
+  #records: MapView = { container: undefined, fields: undefined };
+  #deleted: ORSet | undefined;
+  readonly #view = new IdListView(
+    id => this.#deleted?.has(id) !== true,
+    id => {
+      let reader = this.#readers.get(id);
+      if (reader === undefined) this.#readers.set(id, (reader = new MapSnapshot(id)));
+      return reader.read(mapIn(this.#records, slotOf(this.#records, id)));
+    },
   );
-  return sameOr(last, shared);
+
+  read(map: MapView): readonly Fields[] {
+    return this.viewOf(map).items();
+  }
+
+  viewOf(map: MapView): IdListView<Fields> {
+    if (!this.#cursor.hasChanged(map.container)) return this.#view;
+    this.#records = mapIn(map, slotOf(map, collectionKeys.records));
+    this.#deleted = partOf(map, collectionKeys.deleted, setKind.name)?.loadedLeaf as ORSet | undefined;
+    const edited = this.#recordsCursor.take(this.#records);
+    const flagged = this.#deletedCursor.take(this.#deleted?.elements) as readonly string[] | undefined;
+    const order = orderOf(map)?.loadedLeaf as List | undefined;
+    this.#view.update(order, edited && flagged && [...edited, ...flagged]);
+    return this.#view;
+  }
 }

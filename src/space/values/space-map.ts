@@ -7,12 +7,20 @@ import { DocumentCounter } from '../../crdt/document/handles/counter.ts';
 import type { Edited } from '../../crdt/document/handles/handle.ts';
 import { DocumentMap } from '../../crdt/document/handles/map.ts';
 import { DocumentRegister } from '../../crdt/document/handles/registers.ts';
-import { counterKind, kindName, mapCode, registerKind } from '../../crdt/document/kinds.ts';
-import { immutable, storable, type Storable, type Value } from '../../crdt/value.ts';
+import { counterKind, mapCode, registerKind } from '../../crdt/document/kinds.ts';
+import { immutable, type Storable, type Value } from '../../crdt/value.ts';
 import { generationAfter, newGeneration, writeCell, type Cell } from './cells.ts';
 import type { PathBinding } from './path-binding.ts';
-import { keysOf, kindsFor, kindsUnder, reservedPrefix, slotOf, storedKeyOf, type Slot } from './slots.ts';
-import { SnapshotCache, snapshotAt } from './snapshot.ts';
+import {
+  containerOf,
+  kindsFor,
+  kindsUnder,
+  reservedPrefix,
+  slotOf,
+  storedKeyOf,
+  type Slot,
+} from './slots.ts';
+import { MapSnapshot, RecordsSnapshot } from './snapshot.ts';
 
 function checkKey(key: string): void {
   if (typeof key !== 'string') throw new TypeError(`a key must be a well-formed string; got ${typeof key}`);
@@ -48,6 +56,18 @@ export class SpaceMap extends DocumentMap {
     return new SpaceRegister(this.bindingOf(key, registerKind.code), this, key);
   }
 
+  /** The one that is part of the document's snapshot, unless this map is not. */
+  get #snapshot(): MapSnapshot {
+    const { reader } = this.binding;
+    return reader instanceof MapSnapshot ? reader : new MapSnapshot();
+  }
+
+  /** Undefined unless this map stores a collection. */
+  get records(): ReturnType<RecordsSnapshot['viewOf']> | undefined {
+    const { reader } = this.binding;
+    return reader instanceof RecordsSnapshot ? reader.viewOf(this.binding.view) : undefined;
+  }
+
   #slot(key: string): Slot {
     checkKey(key);
     return slotOf(this.binding.view, key);
@@ -55,26 +75,27 @@ export class SpaceMap extends DocumentMap {
 
   override get(key: string): Value | undefined {
     checkArgumentCount('map.get(key)', arguments, 1);
-    const { kind, base, cell } = this.#slot(key);
+    const slot = this.#slot(key);
+    const { kind, base, cell } = slot;
     if (kind === 'register') return immutable(base);
     // An untagged value that another kind hides can still be read here.
     if (cell?.type === 'shared' && base === undefined) return immutable(cell.value);
-    return snapshotAt(this.binding.view, key) as Value | undefined;
+    return kind && (this.#snapshot.readAt(this.binding.view, key, slot) as Value);
   }
 
-  override set<T = Value>(key: string, given: Storable<T>): Edited {
+  override set<T = Value>(key: string, value: Storable<T>): Edited {
     checkArgumentCount('map.set(key, value)', arguments, 2);
-    const value = storable(given);
+    // The register checks and copies it.
     const generation = kindsFor(value).length > 0 ? newGeneration() : '';
     return this.#write(key, { type: 'value', value, generation });
   }
 
   override delete(key: string): Edited {
     checkArgumentCount('map.delete(key)', arguments, 1);
-    const { kind, storedKey, cell } = this.#slot(key);
+    const slot = this.#slot(key);
+    const { kind, cell } = slot;
     if (kind === undefined) return undefined;
-    const shown = this.container.under(storedKey).find(({ id }) => kindName(id.kind) === kind);
-    const value = shown?.id.kind ?? registerKind.code;
+    const value = containerOf(this.binding.view, slot)?.id.kind ?? registerKind.code;
     const generation = generationAfter(
       cell,
       next => kindsUnder(this.container, storedKeyOf(key, next)).length > 0,
@@ -90,7 +111,11 @@ export class SpaceMap extends DocumentMap {
   }
 
   override keys(): string[] {
-    return keysOf(this.binding.view);
+    return this.#snapshot.keys(this.binding.view);
+  }
+
+  override has(key: string): boolean {
+    return this.#slot(key).kind !== undefined;
   }
 
   override kinds(key: string): string[] {
@@ -102,7 +127,7 @@ export class SpaceMap extends DocumentMap {
   }
 
   override toJSON(): Readonly<Record<string, unknown>> {
-    return new SnapshotCache().read(this.binding.view);
+    return this.#snapshot.read(this.binding.view);
   }
 }
 

@@ -16,7 +16,11 @@ import { isId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
+import { JournalCursor } from '../../crdt/journal.ts';
+import { perDocument } from '../../crdt/views/per-document.ts';
+import { TreeView, type ViewNode } from '../../crdt/views/tree-view.ts';
 import type { WishState } from '../../replica/raft-group/client.ts';
+import { shared } from '../../base/sharing.ts';
 import { byTime, decodeSpan, encodeSpan, type Dated, groupDuplicates } from '../../base/time-span.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import { pickSlotValues, readSlotValues, type OrSlotValueKey, type SlotValues } from './slot-values.ts';
@@ -122,18 +126,61 @@ export function readBookings(document: Document, documentId: DocumentId, group?:
   return { ...sheet, slots: sheet.slots.toSorted(byTime) };
 }
 
+type SlotNode = ViewNode<{ readonly slot: SheetSlot; readonly isPool: boolean }>;
+const slotOf = ({ item }: SlotNode): SheetSlot => item?.slot as SheetSlot;
+
+/** What was read of a sheet, so that only the slots and requests that have changed are read again. */
+class SheetView {
+  readonly #document: Document;
+  readonly #documentId: DocumentId;
+  readonly #slots = new TreeView<NonNullable<SlotNode['item']>>();
+  readonly #nodes: Record<'root' | 'trash', readonly SlotNode[]> = { root: [], trash: [] };
+  readonly #cursor = new JournalCursor<string>();
+  readonly #requests = new Map<string, StoredRequest | undefined>();
+
+  constructor(document: Document, documentId: DocumentId) {
+    this.#document = document;
+    this.#documentId = documentId;
+  }
+
+  nodesIn(top: 'root' | 'trash'): readonly SlotNode[] {
+    const tree = nodes(this.#document).crdt;
+    const read = ({ id, item }: SlotNode) =>
+      shared(item, {
+        slot: readSlot(this.#document, this.#documentId, id),
+        isPool: tree.get(id, 'isPool') === true,
+      });
+    this.#nodes[top] = this.#slots.update(tree, read, top) ?? this.#nodes[top];
+    return this.#nodes[top];
+  }
+
+  requests(names: readonly string[]): StoredRequest[] {
+    const known = this.#requests;
+    for (const name of this.#cursor.take(this.#document.map('wishes').crdt) ?? known.keys())
+      known.delete(name);
+    return names.flatMap(name => {
+      if (!known.has(name)) known.set(name, readRequest(this.#document, this.#documentId, name));
+      return known.get(name) ?? [];
+    });
+  }
+}
+const viewOf = perDocument((document, documentId: DocumentId) => new SheetView(document, documentId));
+
 /** With all duplicates, in the stored order. */
 export function readSlots(
   document: Document,
   documentId: DocumentId,
   requests = readRequests(document, documentId),
 ): BookingSheet {
-  const tree = nodes(document);
-  const slots = tree
-    .children()
-    .flatMap(id => (tree.get(id, 'isPool') === true ? tree.children(id) : [id]))
-    .map(id => readSlot(document, documentId, id));
-  const deleted = readDeleted(document, documentId);
+  const tree = nodes(document).crdt;
+  const slots = viewOf(document, documentId)
+    .nodesIn('root')
+    .flatMap(node => (node.item?.isPool === true ? node.children : node))
+    .map(slotOf);
+  const deleted = viewOf(document, documentId)
+    .nodesIn('trash')
+    .map((node): DeletedSlot => ({ ...slotOf(node), by: cleanTitle(tree.get(node.id, 'by')) || 'Someone' }))
+    .reverse();
   return { slots, deleted, requests: requests.map(poolResolver([...slots, ...deleted])) };
 }
 
@@ -188,18 +235,9 @@ function mergeDuplicates(
 
 /** The resources of the sheet, as the Raft group knows them. */
 export function readShownSlots(document: Document, documentId: DocumentId): readonly SheetSlot[] {
-  return nodes(document)
-    .children()
-    .map(id => readSlot(document, documentId, id));
+  return viewOf(document, documentId).nodesIn('root').map(slotOf);
 }
-function readDeleted(document: Document, documentId: DocumentId): readonly DeletedSlot[] {
-  const tree = nodes(document);
-  const deleted = tree.children('trash').map((id): DeletedSlot => {
-    return { ...readSlot(document, documentId, id), by: cleanTitle(tree.get(id, 'by')) || 'Someone' };
-  });
-  return deleted.reverse();
-}
-function readSlot(document: Document, documentId: DocumentId, id: OpId): SheetSlot {
+export function readSlot(document: Document, documentId: DocumentId, id: OpId): SheetSlot {
   const tree = nodes(document);
   const key = keyOf(id);
   const kind = slotKinds.find(one => one === tree.get(id, 'kind')) ?? 'slot';
@@ -230,46 +268,57 @@ export function readRequests(
   documentId: DocumentId,
   names: readonly string[] = document.map('wishes').keys(),
 ): readonly BookingRequest[] {
-  const requests = document.map('wishes');
   const joint = new Map<string, string[]>();
-  return names.flatMap((name): BookingRequest[] => {
-    const deviceId = deviceOf(name);
-    const entry = requests.map(name);
-    const key = entry.get('for');
-    const place = entry.get('place');
-    if (deviceId === undefined || typeof key !== 'string' || key.length > 100) return [];
-    if (typeof place !== 'number' || !Number.isInteger(place) || place < 0 || place > placesMax) return [];
-    const [who, colour] = profileOf(entry.get('who'));
-    const seen = entry.get('seen');
-    const together = entry.get('together');
-    let parts: string[] = [];
-    // Only a device's own requests, or anybody could cancel a booking by joining it.
-    if (typeof together === 'string' && deviceOf(together) === deviceId) {
-      parts = joint.get(together) ?? parts;
+  return viewOf(document, documentId)
+    .requests(names)
+    .map(({ request, together }) => {
+      if (together === undefined) return request;
+      const parts = joint.get(together) ?? [];
       joint.set(together, parts);
-      parts.push(name);
-    }
-    return [
-      {
-        name,
-        deviceId,
-        resource: resourceOf(documentId, key),
-        place,
-        who,
-        colour,
-        wallMs: wallMsOf(entry.get('at')),
-        turn: wallMsOf(entry.get('turn')),
-        waitsForTickets: entry.get('waits') === true,
-        isHeld: entry.get('held') === true,
-        isWanted: entry.get('wanted') === true,
-        isWithdrawn: entry.get('withdrawn') === true,
-        release: releaseIn(entry.get('release')),
-        isPutAway: entry.get('away') === true,
-        ...(typeof seen === 'number' && { seenPlace: placesOf(seen) }),
-        parts,
-      },
-    ];
-  });
+      parts.push(request.name);
+      return { ...request, parts };
+    });
+}
+
+interface StoredRequest {
+  /** Without `parts`. */
+  readonly request: BookingRequest;
+  /** The id under which it is a part of a joint booking. */
+  readonly together: string | undefined;
+}
+
+function readRequest(document: Document, documentId: DocumentId, name: string): StoredRequest | undefined {
+  const deviceId = deviceOf(name);
+  const entry = document.map('wishes').map(name);
+  const key = entry.get('for');
+  const place = entry.get('place');
+  if (deviceId === undefined || typeof key !== 'string' || key.length > 100) return undefined;
+  if (typeof place !== 'number' || !Number.isInteger(place) || place < 0 || place > placesMax)
+    return undefined;
+  const [who, colour] = profileOf(entry.get('who'));
+  const seen = entry.get('seen');
+  const together = entry.get('together');
+  const request = {
+    name,
+    deviceId,
+    resource: resourceOf(documentId, key),
+    place,
+    who,
+    colour,
+    wallMs: wallMsOf(entry.get('at')),
+    turn: wallMsOf(entry.get('turn')),
+    waitsForTickets: entry.get('waits') === true,
+    isHeld: entry.get('held') === true,
+    isWanted: entry.get('wanted') === true,
+    isWithdrawn: entry.get('withdrawn') === true,
+    release: releaseIn(entry.get('release')),
+    isPutAway: entry.get('away') === true,
+    ...(typeof seen === 'number' && { seenPlace: placesOf(seen) }),
+    parts: [],
+  };
+  // Only a device's own requests, or anybody could cancel a booking by joining it.
+  const isJoint = typeof together === 'string' && deviceOf(together) === deviceId;
+  return { request, together: isJoint ? together : undefined };
 }
 
 /** Those for one slot or, without one, all. */

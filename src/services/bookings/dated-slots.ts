@@ -26,6 +26,9 @@ export function resourcesIn(document: Document): number {
   const keys = requests.keys().map(name => requests.map(name).get('for'));
   return new Set([...tree.children().map(keyOf), ...keys]).size;
 }
+/** At least `resourcesIn`, without reading any item. */
+export const resourcesAtMostIn = (document: Document): number =>
+  document.tree(sheetTree).countIn('root') + document.map('wishes').crdt.children.size;
 
 /** `over`: some of the slots could not be booked, since the Raft group would have no room for them. */
 export type Fit = 'plain' | 'pooled' | 'over';

@@ -4,10 +4,11 @@
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { DocumentChange } from '../../crdt/document/messages.ts';
+import { JournalCursor } from '../../crdt/journal.ts';
+import type { TreeChange } from '../../crdt/tree/messages.ts';
 import { readRequests, sheetTree, type BookingRequest } from './booking-sheet.ts';
 
-/** `reset`: slots or earlier requests have changed in a way that affects others, so all were read again. */
+/** `reset`: slots or earlier requests have changed in a way that affects others, and `requests` has all. */
 export interface IndexUpdate {
   readonly type: 'reset' | 'changed';
   readonly requests: readonly BookingRequest[];
@@ -15,15 +16,14 @@ export interface IndexUpdate {
 
 export class RequestIndex {
   readonly document: Document;
-  readonly close: () => void;
   readonly #documentId: DocumentId;
   #requests = new Map<string, BookingRequest>();
-  #stale: Set<string> | 'all' = 'all';
+  #requestsCursor = new JournalCursor<string>();
+  readonly #slotsCursor = new JournalCursor<TreeChange>();
 
   constructor(document: Document, documentId: DocumentId) {
     this.document = document;
     this.#documentId = documentId;
-    this.close = document.subscribe(({ changes }) => changes.forEach(change => this.#invalidate(change)));
   }
 
   /** By id, as of the last `update`. */
@@ -31,19 +31,22 @@ export class RequestIndex {
     return this.#requests;
   }
 
+  /** The next `update` reads all requests again. */
   reset(): void {
-    this.#stale = 'all';
+    this.#requestsCursor = new JournalCursor();
   }
 
-  /** Reads what has changed since the last call. It does not see a transaction that is under way. */
+  /** Reads what has changed since the last call. */
   update(): IndexUpdate {
-    const stale = this.#stale;
-    this.#stale = new Set();
-    if (stale !== 'all') {
-      const requests = readRequests(this.document, this.#documentId, [...stale]);
-      if (requests.length === stale.size && requests.every(request => this.#affectsOnlyItself(request))) {
+    const haveSlotsChanged = this.#slotsCursor.hasChanged(this.document.tree(sheetTree).crdt);
+    const names = this.#requestsCursor.take(this.document.map('wishes').crdt);
+    if (names !== undefined) {
+      const stale = [...new Set(names)];
+      const requests = readRequests(this.document, this.#documentId, stale);
+      if (requests.length === stale.length && requests.every(request => this.#affectsOnlyItself(request))) {
         for (const request of requests) this.#requests.set(request.name, request);
-        return { type: 'changed', requests };
+        if (!haveSlotsChanged) return { type: 'changed', requests };
+        return { type: 'reset', requests: [...this.#requests.values()] };
       }
     }
     const requests = readRequests(this.document, this.#documentId);
@@ -57,13 +60,5 @@ export class RequestIndex {
     return (
       resource === request.resource && place === request.place && parts.length + request.parts.length === 0
     );
-  }
-
-  #invalidate({ path: [key, name], changes }: DocumentChange): void {
-    if (this.#stale === 'all') return;
-    if (key === undefined || key === sheetTree) this.#stale = 'all';
-    else if (key !== 'wishes') return;
-    else if (name !== undefined) this.#stale.add(name);
-    else if (changes.some(change => 'present' in change && !change.present)) this.#stale = 'all';
   }
 }

@@ -70,11 +70,7 @@ export class SheetSubmitter {
     this.index = new RequestIndex(values.document, documentId);
     this.claims = new DateClaims(values.document, documentId, this.#wake);
     this.seen = new SeenConfirmations(asker.deviceId);
-    const unsubscribe = values.subscribe(wake);
-    this.close = () => {
-      unsubscribe();
-      this.index.close();
-    };
+    this.close = values.subscribe(wake);
   }
 
   /** Reads the changes of the sheet. Returns whether its slots may have changed. */

@@ -41,7 +41,7 @@ export interface Subscriber {
   readonly notify: () => void;
 }
 /** Receives a change synchronously, and returns the subscribers to notify. */
-type Follower = (changed: Changed) => Iterable<Subscriber>;
+type Follower = (changed: Changed, documentId: DocumentId) => Iterable<Subscriber>;
 
 /** @internal */
 export class Edits {
@@ -49,8 +49,8 @@ export class Edits {
   readonly catalogueId: DocumentId;
   readonly transactions = new Transactions();
   readonly #isRemoved: () => boolean;
-  readonly #subscribers = new Map<Subscriber, (documentId: DocumentId) => boolean>();
-  readonly #followers = new Map<DocumentId, Follower[]>();
+  readonly #subscribers = new Map<DocumentId, Set<Subscriber>>();
+  readonly #followers = new Map<DocumentId | 'all', Follower[]>();
   readonly #due = new Set<Subscriber>();
   /** Edits and deliveries that are under way. */
   #depth = 0;
@@ -64,9 +64,11 @@ export class Edits {
     this.documents = documents;
     documents.subscribe((documentId, changed) => {
       if (this.#depth === 0 && this.#due.size === 0) queueMicrotask(() => this.#deliver());
-      for (const follower of this.#followers.get(documentId) ?? [])
-        for (const subscriber of follower(changed)) if (!this.#isClosed) this.#due.add(subscriber);
-      for (const [subscriber, isFor] of this.#subscribers) if (isFor(documentId)) this.#due.add(subscriber);
+      for (const followed of [documentId, 'all'] as const)
+        for (const follower of this.#followers.get(followed) ?? [])
+          for (const subscriber of follower(changed, documentId))
+            if (!this.#isClosed) this.#due.add(subscriber);
+      for (const subscriber of this.#subscribers.get(documentId) ?? []) this.#due.add(subscriber);
     });
   }
 
@@ -117,16 +119,17 @@ export class Edits {
       );
   }
 
-  /** For as long as the space is open. Unlike `subscribe`, it adds no cost to edits of other documents. */
-  follow(documentId: DocumentId, follower: Follower): void {
+  /** For as long as the space is open. */
+  follow(documentId: DocumentId | 'all', follower: Follower): void {
     this.#followers.set(documentId, [...(this.#followers.get(documentId) ?? []), follower]);
   }
 
-  subscribe(isFor: (documentId: DocumentId) => boolean, notify: () => void): () => void {
+  subscribe(documentId: DocumentId, notify: () => void): () => void {
     const subscriber = { notify };
-    this.#subscribers.set(subscriber, isFor);
+    const subscribers = this.#subscribers.get(documentId) ?? new Set();
+    this.#subscribers.set(documentId, subscribers.add(subscriber));
     return () => {
-      this.#subscribers.delete(subscriber);
+      subscribers.delete(subscriber);
       this.#due.delete(subscriber);
     };
   }

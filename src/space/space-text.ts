@@ -13,6 +13,14 @@ import { inStoredOrder } from './pages/stored-order.ts';
 import { tableLines } from './tables/syntax.ts';
 import type { Participant } from './transactions.ts';
 
+interface HeldEdit {
+  readonly run: () => void;
+  /** What `run` will make of a text. */
+  readonly preview: (text: string) => string;
+  /** Of the text after it. */
+  readonly length: number;
+}
+
 /**
  * A text that several people write at once. Positions count UTF-16 code units. It is a separate document,
  * beside the values of the document that it was requested from. What is written into it during a
@@ -29,9 +37,9 @@ export class SpaceText {
   /** @internal */
   readonly edits: Edits;
   /** Edits that wait for the end of a transaction. A text cannot be rolled back, so it does not have them yet. */
-  readonly #held: (() => void)[] = [];
-  /** The text after those edits. */
-  #draft: string | undefined;
+  readonly #held: HeldEdit[] = [];
+  /** The text after the first `count` of them. */
+  #draft: { readonly count: number; readonly text: string } | undefined;
   readonly #participant: Participant = {
     savepoint: () => {
       const { length } = this.#held;
@@ -46,7 +54,7 @@ export class SpaceText {
     },
     end: () => {
       this.#draft = undefined;
-      for (const edit of this.#held.splice(0)) edit();
+      for (const { run } of this.#held.splice(0)) run();
     },
   };
 
@@ -59,7 +67,11 @@ export class SpaceText {
 
   /** The present text. */
   toString(): string {
-    return this.#draft ?? this.session.text();
+    if (this.#held.length === 0) return this.session.text();
+    const { count = 0, text = this.session.text() } = this.#draft ?? {};
+    const previewed = this.#held.slice(count).reduce((before, { preview }) => preview(before), text);
+    this.#draft = { count: this.#held.length, text: previewed };
+    return previewed;
   }
   /** The text itself, so that it can be used wherever a document's snapshot can. */
   toJSON(): string {
@@ -67,7 +79,7 @@ export class SpaceText {
   }
   /** In UTF-16 code units. */
   get length(): number {
-    return this.toString().length;
+    return this.#held.at(-1)?.length ?? this.session.crdt().length;
   }
 
   /** Inserts `text` before the position `at`. */
@@ -86,10 +98,7 @@ export class SpaceText {
   set(text: string): void {
     checkArgumentCount('text.set(text)', arguments, 1);
     checkText(text);
-    this.#edit(
-      () => this.#set(text),
-      () => text,
-    );
+    this.#edit({ run: () => this.#set(text), preview: () => text, length: text.length });
   }
   #set(text: string): void {
     const { documents, catalogueId } = this.edits;
@@ -146,22 +155,21 @@ export class SpaceText {
       throw new RangeError(
         `the text has ${String(length)} units, and no place from ${String(from)} to ${String(to)}`,
       );
-    this.#edit(
-      () => this.session.write([{ from, to, insert }]),
-      text => text.slice(0, from) + insert + text.slice(to),
-    );
+    this.#edit({
+      run: () => this.session.write([{ from, to, insert }]),
+      preview: text => text.slice(0, from) + insert + text.slice(to),
+      length: length - (to - from) + insert.length,
+    });
   }
 
-  /** `preview`: what `edit` will make of a text. */
-  #edit(edit: () => void, preview: (text: string) => string): void {
+  #edit(edit: HeldEdit): void {
     const { transactions } = this.edits;
     this.edits.run(() => {
       if (!transactions.isOpen) {
-        edit();
+        edit.run();
         return;
       }
       transactions.join(this.#participant);
-      this.#draft = preview(this.toString());
       this.#held.push(edit);
     });
   }
@@ -187,7 +195,7 @@ export class SpaceText {
   /** Called for every change, including our own. */
   subscribe(notify: () => void): () => void {
     checkFunction('the argument of subscribe()', notify);
-    return this.edits.subscribe(documentId => documentId === this.session.documentId, notify);
+    return this.edits.subscribe(this.session.documentId, notify);
   }
 }
 

@@ -56,14 +56,23 @@ export function checkKeys(name: string, options: unknown, allowed: readonly stri
 /** `Date.parse` alone accepts 30 February. */
 export const isCalendarDay = (day: string): boolean => new Date(day).toJSON() === `${day}T00:00:00.000Z`;
 
+/** `Intl` takes longer to resolve a zone than all else that adds a date. */
+let lastZone: { readonly given: string; readonly zone: string } | undefined;
+
+/** Throws a RangeError that names an unknown zone. */
+function canonicalZone(given: string): string {
+  if (lastZone?.given !== given)
+    lastZone = { given, zone: new Intl.DateTimeFormat('en', { timeZone: given }).resolvedOptions().timeZone };
+  return lastZone.zone;
+}
+
 /** @internal */
 export function parseTime(time: Time, label: string): Dated {
   checkKeys('time', time, ['start', 'end', 'timeZone', 'allDay']);
   const { start, end, timeZone, allDay = false } = time;
   checkOneOf('time.allDay', allDay, [true, false]);
   checkText('time.timeZone', timeZone);
-  // Throws a RangeError that names an unknown zone.
-  const zone = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
+  const zone = canonicalZone(timeZone);
   const instants = [start, end].map(text => {
     checkText('time.start and time.end', text);
     return /T.*(?:Z|[+-]\d\d:\d\d)$/.test(text) && isCalendarDay(text.slice(0, 10)) ? Date.parse(text) : NaN;
@@ -100,6 +109,8 @@ export function pick<
   },
 >(what: string, items: readonly Item[], reference: string): Item {
   checkText(`the id or title of the ${what}`, reference);
+  const [first] = items;
+  if (first?.key === reference) return first;
   const wanted = comparableTitle(reference);
   const tests: ((item: Item) => boolean)[] = [
     ({ key }) => key === reference,

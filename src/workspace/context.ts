@@ -5,33 +5,41 @@
  * Texts and errors such as `SpaceClosed` therefore come from the space, and are never constructed here.
  */
 import { catalogueIdOf, firstPageIdOf, type DocumentId } from '../base/ids.ts';
-import { Listeners } from '../base/listeners.ts';
+import { JournalCursor, type Journaled } from '../crdt/journal.ts';
 import { KnownDecisions } from '../services/bookings/known-decisions.ts';
 import { DecidedRequests } from '../services/bookings/decided-requests.ts';
 import { DecisionRecord } from '../replica/raft-group/decision-record.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { TextSession, ValuesSession } from '../space/document-sessions.ts';
-import { isolated } from '../space/edits.ts';
+import type { Changed, TextSession, ValuesSession } from '../space/document-sessions.ts';
+import { isolated, type Subscriber } from '../space/edits.ts';
 import { BookingService } from '../space/services/bookings.ts';
 import type { Space } from '../space/space.ts';
 import { coalesced, type Watched } from '../space/until.ts';
 import { nobleCrypto } from '../base/crypto.ts';
-import { LiveCatalogue } from './model/live-catalogue.ts';
+import { foldersTree } from './model/folders.ts';
+import { noteIdPrefix } from './model/note-ids.ts';
 import { Directory, type PersonRef } from './model/people.ts';
 import { SignedDirectory } from './model/signed-directory.ts';
+
+/** The keys of the catalogue whose changes bear only on the list, and on the documents that they name. */
+const listKeys = ['documents', 'order', foldersTree];
 
 export class WorkspaceContext {
   readonly space: Space['internals'];
   readonly catalogue: ValuesSession;
-  readonly entries: LiveCatalogue;
+  readonly firstPage: DocumentId;
+  /** The texts that have changed. */
+  readonly texts: Journaled<DocumentId> = { journal: undefined };
   readonly decisions: KnownDecisions;
   /** The document in which the decider records its decisions. */
   readonly recordId: DocumentId;
   /** For `space.until`: a program may wait for hundreds of bookings at once. */
   readonly steps: Watched;
   readonly #people: SignedDirectory;
-  /** Called for changes outside documents: of names, of persons and of the Raft group's state. */
-  readonly #watchers = new Listeners();
+  /** By the start of a document's id, which its notes share, or under `list`. No set is empty. */
+  readonly #watchers = new Map<string, Set<Subscriber>>();
+  readonly #catalogueCursor = new JournalCursor<string>();
+  readonly #entriesCursor = new JournalCursor<string>();
   #reportedDirectory = new Directory();
   #isStale = false;
 
@@ -41,7 +49,7 @@ export class WorkspaceContext {
     const { spaceId, driver } = runtime;
     this.steps = coalesced(driver, runtime.platform);
     this.catalogue = this.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
-    this.entries = new LiveCatalogue(this.catalogue, firstPageIdOf(nobleCrypto, spaceId));
+    this.firstPage = firstPageIdOf(nobleCrypto, spaceId);
     this.#people = new SignedDirectory(runtime, this.space.names, this.catalogue);
     const record = group?.decisions.record ?? new DecisionRecord(nobleCrypto, spaceId, driver);
     const bookings = group && new BookingService(runtime, group);
@@ -55,6 +63,7 @@ export class WorkspaceContext {
       submitter: () => bookings?.submitter,
     });
     group?.subscribe(invalidate);
+    this.space.edits.follow('all', (changed, documentId) => this.#watchersOf(changed, documentId));
     runtime.use({ tick: () => this.#tick() });
   }
 
@@ -86,30 +95,48 @@ export class WorkspaceContext {
     return this.#people.read();
   }
 
-  /** Calls `notify` whenever `read` returns another object. `isFor` selects the documents that it reads. */
+  /** Calls `notify` whenever `read` returns another object. */
   watch<Snapshot>(
-    isFor: (documentId: DocumentId) => boolean,
+    watched: DocumentId | 'list',
     read: () => Snapshot,
     notify: (snapshot: Snapshot) => void,
   ): () => void {
     if (typeof notify !== 'function')
       throw new TypeError(`subscribe() takes a function; got ${typeof notify}`);
     let last = read();
-    const check = (): void => {
-      const snapshot = read();
-      if (snapshot !== last) notify((last = snapshot));
+    const topic = watched === 'list' ? watched : noteIdPrefix(watched);
+    const watchers = this.#watchers.get(topic) ?? new Set();
+    const watcher: Subscriber = {
+      notify: () => {
+        const snapshot = watchers.has(watcher) ? read() : last;
+        if (snapshot !== last) notify((last = snapshot));
+      },
     };
-    const unsubscribe = this.space.edits.subscribe(
-      id => id === this.catalogue.documentId || isFor(id),
-      check,
-    );
-    const unwatch = this.#watchers.subscribe(check);
+    this.#watchers.set(topic, watchers.add(watcher));
     return () => {
-      unwatch();
-      unsubscribe();
+      if (watchers.delete(watcher) && watchers.size === 0) this.#watchers.delete(topic);
     };
   }
 
+  /** Those whose snapshot this change may have changed. */
+  #watchersOf({ type }: Changed, documentId: DocumentId): Subscriber[] {
+    if (type === 'text') this.texts.journal?.record(documentId);
+    if (this.#watchers.size === 0) return [];
+    if (documentId === this.recordId) return this.#watchersUnder(this.#watchers.keys());
+    // A page without a title is listed by its first line.
+    if (documentId !== this.catalogue.documentId)
+      return this.#watchersUnder([noteIdPrefix(documentId), ...(type === 'text' ? ['list'] : [])]);
+    const { root } = this.catalogue.document;
+    const keys = this.#catalogueCursor.take(root.crdt);
+    const entries = this.#entriesCursor.take(root.map('documents').crdt) as readonly DocumentId[] | undefined;
+    const isConfined = entries !== undefined && keys?.every(key => listKeys.includes(key)) === true;
+    return this.#watchersUnder(isConfined ? ['list', ...entries.map(noteIdPrefix)] : this.#watchers.keys());
+  }
+  #watchersUnder(topics: Iterable<string>): Subscriber[] {
+    return [...topics].flatMap(topic => [...(this.#watchers.get(topic) ?? [])]);
+  }
+
+  /** Reports changes outside documents: of names, of persons and of the Raft group's state. */
   #tick(): void {
     void this.readPersons();
     if (this.#watchers.size === 0 || this.space.edits.isClosed) return;
@@ -117,6 +144,6 @@ export class WorkspaceContext {
     if (!this.#isStale && directory.equals(this.#reportedDirectory)) return;
     this.#isStale = false;
     this.#reportedDirectory = directory;
-    isolated(() => this.#watchers.notify());
+    for (const { notify } of this.#watchersUnder(this.#watchers.keys())) isolated(notify);
   }
 }

@@ -1,6 +1,7 @@
 /** The library `peerloom/workspace`: the app's documents, for programs. Begin with docs/workspace.md. */
 export { openWorkspace } from './workspace.ts';
-export type { CreateOptions, DocumentEntry, DocumentHandles, Workspace } from './workspace.ts';
+export type { DocumentEntry } from './listing.ts';
+export type { CreateOptions, DocumentHandles, Workspace } from './workspace.ts';
 export type { DocumentKind } from '../base/document-kinds.ts';
 export type { DocumentHandle } from './handles/document.ts';
 export type { PageHandle, PageSnapshot } from './handles/page.ts';

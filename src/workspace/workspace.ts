@@ -3,22 +3,24 @@ import { newDocumentId, type DocumentId } from '../base/ids.ts';
 import { setOfflineSignUp } from '../services/bookings/held-tickets.ts';
 import type { OpId } from '../crdt/context.ts';
 import type { Document } from '../crdt/document/document.ts';
+import { NodeIndex } from '../crdt/views/name-index.ts';
+import { perDocument } from '../crdt/views/per-document.ts';
 import type { Space } from '../space/space.ts';
 import { cleanTitle } from '../base/values.ts';
 import { knownKinds, type DocumentKind } from '../base/document-kinds.ts';
-import { checkKeys, checkOneOf, checkText, checkTexts, comparableTitle, pick } from './arguments.ts';
+import { checkKeys, checkOneOf, checkText, checkTexts, comparableTitle } from './arguments.ts';
 import { WorkspaceContext } from './context.ts';
 import { BoardHandle } from './handles/board.ts';
-import { shownTitle } from './handles/document.ts';
 import { PageHandle } from './handles/page.ts';
 import { PollHandle } from './handles/poll.ts';
 import { SheetHandle } from './handles/sheet.ts';
+import { Listing, type DocumentEntry } from './listing.ts';
 import { repairWhenNeeded } from './merge/repair-when-needed.ts';
 import { beginBoard, defaultColumns } from './model/board.ts';
 import { addDocument } from './model/catalogue.ts';
-import { addFolder, foldersTree, moveInto, rowsOf } from './model/folders.ts';
+import { parentKey } from './model/edits.ts';
+import { addFolder, foldersTree, moveInto } from './model/folders.ts';
 import { beginPoll } from './model/poll.ts';
-import { stable } from './stable.ts';
 
 /** The handle type of each kind of document. */
 export interface DocumentHandles {
@@ -26,17 +28,6 @@ export interface DocumentHandles {
   readonly board: BoardHandle;
   readonly poll: PollHandle;
   readonly bookings: SheetHandle;
-}
-
-/** A document in the workspace's list. */
-export interface DocumentEntry {
-  readonly id: string;
-  /** `unknown`: a newer version created it, and it cannot be opened. */
-  readonly kind: DocumentKind | 'unknown';
-  /** For a page without a title, its first line. */
-  readonly title: string;
-  /** The names of its folders, outermost first. */
-  readonly folder: readonly string[];
 }
 
 /** The options of `workspace.create`. */
@@ -81,47 +72,28 @@ export class Workspace {
   readonly [Symbol.toStringTag] = 'Workspace';
   readonly #context: WorkspaceContext;
   readonly #handles = new Map<string, DocumentHandles[DocumentKind]>();
-  readonly #list = stable(() => this.#read());
+  readonly #listing: Listing;
 
   /** @internal */
   constructor(context: WorkspaceContext) {
     this.#context = context;
+    this.#listing = new Listing(context);
   }
 
   /** The documents in the app's order, without deleted ones. The same array until something changes. */
   list(): readonly DocumentEntry[] {
-    return this.#list();
-  }
-  #read(): DocumentEntry[] {
-    const { catalogue, entries } = this.#context;
-    const path: string[] = [];
-    return rowsOf(catalogue.document, entries.read().documents).flatMap(({ folder, document, depth }) => {
-      if (folder !== undefined) {
-        path[depth] = folder.title;
-        return [];
-      }
-      const title = shownTitle(this.#context, document);
-      return [{ id: document.documentId, kind: document.kind, title, folder: path.slice(0, depth) }];
-    });
+    return this.#listing.list();
   }
 
   /** Calls `notify` when the list has changed. Returns a function that stops it. */
   subscribe(notify: (documents: readonly DocumentEntry[]) => void): () => void {
-    const isUntitled = (id: DocumentId): boolean =>
-      this.#context.entries
-        .read()
-        .documents.some(({ documentId, title }) => documentId === id && title === '');
-    return this.#context.watch(isUntitled, this.#list, notify);
+    return this.#context.watch('list', () => this.list(), notify);
   }
 
   /** The document with this id or title. Throws `WorkspaceError` unless there is exactly one. */
   open<Kind extends DocumentKind>(kind: Kind, idOrTitle: string): DocumentHandles[Kind] {
     checkOneOf('kind', kind, knownKinds);
-    const ofKind = this.#context.entries.read().documents.filter(entry => entry.kind === kind);
-    const byId = ofKind.find(({ documentId }) => documentId === idOrTitle);
-    const titled = () =>
-      ofKind.map(entry => ({ key: entry.documentId, title: shownTitle(this.#context, entry) }));
-    return this.#handleOf(kind, byId?.documentId ?? pick(kind, titled(), idOrTitle).key);
+    return this.#handleOf(kind, this.#listing.find(kind, idOrTitle));
   }
 
   /** Adds a document at the end of the list. Two devices that do so at once get two documents. */
@@ -152,21 +124,31 @@ export class Workspace {
   }
 
   #handleOf<Kind extends DocumentKind>(kind: Kind, id: DocumentId): DocumentHandles[Kind] {
-    const key = `${kind} ${id}`;
-    if (!this.#handles.has(key)) this.#handles.set(key, new kinds[kind].Handle(this.#context, id));
-    return this.#handles.get(key) as DocumentHandles[Kind];
+    const known = this.#handles.get(id);
+    const handle = known?.kind === kind ? known : new kinds[kind].Handle(this.#context, id);
+    if (handle !== known) this.#handles.set(id, handle);
+    return handle as DocumentHandles[Kind];
   }
 }
 
+const folderIndexOf = perDocument(
+  () =>
+    new NodeIndex((tree, id) => [
+      `${parentKey(tree.parentOf(id) ?? 'root')} ${comparableTitle(cleanTitle(tree.get(id, 'title')))}`,
+    ]),
+);
+
+/** Of several folders with one name, the first. */
 function ensureFolder(catalogue: Document, path: readonly string[]): OpId | undefined {
-  const tree = catalogue.tree(foldersTree);
+  const tree = catalogue.tree(foldersTree).crdt;
+  const indexOf = (id: OpId): number => tree.spotOf(id)?.index ?? 0;
   let folder: OpId | undefined;
-  for (const title of path.map(cleanTitle))
-    folder =
-      tree
-        .children(folder)
-        .find(id => comparableTitle(cleanTitle(tree.get(id, 'title'))) === comparableTitle(title)) ??
-      addFolder(catalogue, title, folder);
+  for (const title of path.map(cleanTitle)) {
+    const named = folderIndexOf(catalogue)
+      .of(tree)
+      .find(`${parentKey(folder ?? 'root')} ${comparableTitle(title)}`);
+    folder = named.sort((a, b) => indexOf(a) - indexOf(b))[0] ?? addFolder(catalogue, title, folder);
+  }
   return folder;
 }
 

@@ -5,10 +5,12 @@
  */
 import type { ReactiveControllerHost } from 'lit';
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
+import { isEqual } from '../../base/sharing.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
 import {
   addDocument,
   placeDocument,
+  readCatalogue,
   removeDocument,
   restoreDocument,
   type Catalogue,
@@ -18,7 +20,6 @@ import { mayManage } from '../session/naming.ts';
 import { isReadable } from './absence.ts';
 import { deletionOf } from './deletion.ts';
 import { kinds, untitledOf, storedTitleOf } from './by-kind.ts';
-import { LiveCatalogue } from '../../workspace/model/live-catalogue.ts';
 import type { Template } from './templates.ts';
 import { frameStrings } from '../session/frame-strings.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
@@ -102,7 +103,6 @@ export class DocumentsController {
   #address = '';
   #atHome = false;
   #atSettings = false;
-  #catalogue: LiveCatalogue | undefined;
   /** How each entry is shown. */
   #listed = new WeakMap<CatalogueEntry, ListedDocument>();
   /** Documents that someone has edited since their first lines were last read. */
@@ -136,7 +136,6 @@ export class DocumentsController {
         () => {
           window.clearTimeout(this.#reading);
           this.#reading = undefined;
-          this.#catalogue?.close();
         },
       ];
       return () => {
@@ -163,7 +162,6 @@ export class DocumentsController {
 
   follow(session: SpaceSession): void {
     if (!this.#following.follow(session)) return;
-    this.#catalogue = new LiveCatalogue(session.catalogue, session.firstPage);
     this.#recent = session.recent;
     this.#currentId = undefined;
     this.#usualId = session.lastDocument;
@@ -198,8 +196,8 @@ export class DocumentsController {
    */
   read(): void {
     const session = this.#session;
-    if (session === undefined || this.#catalogue === undefined) return;
-    const view = this.#viewOf(session, this.#catalogue.read());
+    if (session === undefined) return;
+    const view = this.#viewOf(session, readCatalogue(session.catalogue.document, session.firstPage));
     if (this.view !== undefined && isSame(this.view, view)) return;
     this.view = view;
     const { current, documents, absence } = view;
@@ -363,7 +361,7 @@ export class DocumentsController {
   get canRemove(): boolean {
     const session = this.#session;
     if (session === undefined || this.view === undefined) return false;
-    const { removed = [] } = this.#catalogue?.read() ?? {};
+    const { removed } = readCatalogue(session.catalogue.document, session.firstPage);
     return this.view.documents.length > 1 || removed.some(entry => isBlankFirstPage(session, entry));
   }
   /** Asks first if that would end a guest link, which restoring does not bring back. */
@@ -420,6 +418,6 @@ const isBlankFirstPage = (session: DocumentsSession, { documentId, title }: Cata
 
 /** Whether the views look the same. Lists that look the same are the same object. */
 function isSame(a: DocumentsView, b: DocumentsView): boolean {
-  const rest = (view: DocumentsView): string => JSON.stringify({ ...view, documents: 0, removed: 0 });
-  return a.documents === b.documents && a.removed === b.removed && rest(a) === rest(b);
+  const rest = (view: DocumentsView): unknown => ({ ...view, documents: 0, removed: 0 });
+  return a.documents === b.documents && a.removed === b.removed && isEqual(rest(a), rest(b));
 }

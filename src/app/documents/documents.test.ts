@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import type { Document } from '../../crdt/document/document.ts';
+import { decodeDocument, encodeDocument } from '../../crdt/document/state-codec.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import {
   addCard,
@@ -22,7 +23,8 @@ import {
   renameDocument,
   restoreDocument,
 } from '../../workspace/model/catalogue.ts';
-import { LiveCatalogue } from '../../workspace/model/live-catalogue.ts';
+import { BoardView, modelShape } from '../../workspace/model/board-view.ts';
+import { Directory } from '../../workspace/model/people.ts';
 import { boardAsMarkdown } from '../../workspace/export/board-export.ts';
 import { cleanText, fileNameOf } from './markdown-files.ts';
 import { pollAsMarkdown } from '../../workspace/export/poll-export.ts';
@@ -97,7 +99,10 @@ describe('catalogue', () => {
   test('reading it incrementally equals reading it whole, and unchanged parts stay the same objects', () => {
     const random = new SeededRandom('catalogue');
     const [ana, bo] = pair();
-    const live = new LiveCatalogue({ document: ana }, first);
+    const readWhole = () => {
+      const copy = decodeDocument(encodeDocument(ana), documentOf('c3').context);
+      return copy.ok && readCatalogue(copy.value, first);
+    };
     const some = () => id(1 + random.below(12));
     const edits: readonly ((document: Document) => void)[] = [
       document => addDocument(document, some(), 'page', 'New'),
@@ -113,14 +118,18 @@ describe('catalogue', () => {
       const [document, edit] = [random.below(2) === 0 ? ana : bo, edits[random.below(edits.length)]];
       document.transact(() => edit?.(document));
       if (random.below(4) === 0) syncAll(ana, bo);
-      expect(live.read()).toEqual(readCatalogue(ana, first));
+      expect(readCatalogue(ana, first)).toEqual(readWhole());
     }
     ana.transact(() => [21, 22].forEach(n => addDocument(ana, id(n), 'page', String(n))));
-    const before = live.read();
-    expect(live.read()).toBe(before);
+    const before = readCatalogue(ana, first);
+    expect(readCatalogue(ana, first)).toBe(before);
     ana.transact(() => renameDocument(ana, id(22), 'Twenty-two'));
-    expect(live.read().documents.at(-2)).toBe(before.documents.at(-2));
-    expect(live.read().documents.at(-1)).toEqual({ documentId: id(22), kind: 'page', title: 'Twenty-two' });
+    expect(readCatalogue(ana, first).documents.at(-2)).toBe(before.documents.at(-2));
+    expect(readCatalogue(ana, first).documents.at(-1)).toEqual({
+      documentId: id(22),
+      kind: 'page',
+      title: 'Twenty-two',
+    });
   });
 
   test('arbitrary entries from peers are listed safely or ignored', () => {
@@ -178,14 +187,24 @@ describe('board', () => {
     const [toFind, onIt] = columns;
     const cloth = toFind?.cards[0];
     if (!cloth || !onIt) throw new Error('the board is not as it was begun');
-    expect(readBoard(ana, { columns }).columns.every((column, at) => column === columns[at])).toBe(true);
+    const values = { document: ana, transact: () => undefined };
+    const session = {
+      catalogue: values,
+      valuesOf: () => values,
+      pageOf: () => expect.unreachable(),
+      subscribeDocuments: () => () => undefined,
+    };
+    const view = new BoardView(session, id(1), modelShape);
+    const read = () => ({ columns: view.read(new Directory()) });
+    const before = read().columns;
+    expect(read().columns).toBe(before);
     bo.transact(() => moveCard(cloth.id, onIt.id, 0)(bo));
     syncAll(ana, bo);
-    const moved = readBoard(ana, { columns });
-    expect(moved.columns.map((column, at) => column === columns[at])).toEqual([false, false, true]);
-    expect(moved.columns[1]?.cards[0]).toBe(cloth);
+    const moved = read();
+    expect(moved.columns.map((column, at) => column === before[at])).toEqual([false, false, true]);
+    expect(moved.columns[1]?.cards[0]).toBe(before[0]?.cards[0]);
     ana.transact(() => changeTags(cloth.id, [], ['house'])(ana));
-    const tagged = readBoard(ana, moved);
+    const tagged = read();
     expect(tagged.columns[1]?.cards[0]?.tags).toEqual(['house']);
     expect(tagged).toEqual(readBoard(ana));
   });

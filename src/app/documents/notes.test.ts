@@ -16,8 +16,7 @@ function withOldNote(stored: string) {
   ana.catalogue.transact(catalogue => catalogue.map('documents').map(boardId).set('kind', 'board'));
   ana.valuesOf(boardId).transact(document => addCard(document, addColumn(document, 'To do'), 'Shed'));
   const cardOf = (session: ContentSession) =>
-    readBoard(session.valuesOf(boardId).document, undefined, contextOf(session, boardId)).columns[0]!
-      .cards[0]!;
+    readBoard(session.valuesOf(boardId).document, contextOf(session, boardId)).columns[0]!.cards[0]!;
   const { id } = cardOf(ana);
   const treeOf = (session: ContentSession) => session.valuesOf(boardId).document.tree(boardTree);
   const asOlderTab = (session: ContentSession, note: string) =>

@@ -158,7 +158,7 @@ function contentOf(device: VirtualDevice, set: number) {
   const { document } = session.catalogue;
   return {
     page: session.pageOf(idOf(set)).text(),
-    board: readBoard(documentOf(1), undefined, { directory: new Directory(), noteOf }),
+    board: readBoard(documentOf(1), { directory: new Directory(), noteOf }),
     poll: readPoll(documentOf(2)),
     slots: readShownSlots(documentOf(3), idOf(set + 3)),
     list: rowsOf(document, readCatalogue(document, device.page.documentId).documents),

@@ -1,6 +1,8 @@
 /** The public handle of a board, and its snapshots. */
 import { assert } from '../../base/assert.ts';
 import type { OpId } from '../../crdt/context.ts';
+import { JournalCursor } from '../../crdt/journal.ts';
+import type { DocumentId } from '../../base/ids.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import {
   checkKeys,
@@ -28,13 +30,14 @@ import {
   setCardValue,
   tagsLengthMax,
   type Board,
+  type Card,
   withComments,
 } from '../model/board.ts';
+import { BoardView } from '../model/board-view.ts';
 import { addComment, cardCommentLengthMax, readComments } from '../model/card-comments.ts';
 import { cardValues, isDay, mapCardValues, readCardValues, type CardValueKey } from '../model/card-values.ts';
-import { isLive, nodeOf } from '../model/edits.ts';
 import { Note, noteLengthMax } from '../model/notes.ts';
-import type { StoredPerson } from '../model/people.ts';
+import type { Directory, StoredPerson } from '../model/people.ts';
 import { DocumentHandle, type Item } from './document.ts';
 
 /** The fields of a card that a program can write. */
@@ -70,6 +73,11 @@ export interface BoardSnapshot {
 /** Columns of cards. Methods take a column or a card by its id, or by its title if that is unique. */
 export class BoardHandle extends DocumentHandle<BoardSnapshot> {
   readonly kind = 'board';
+  readonly #view = new BoardView<CardSnapshot, ColumnSnapshot>(this.context, this.documentId, {
+    card: (card, directory) => this.#snapshotOf(card, directory),
+    column: ({ key, title, cards }) => ({ id: key, title, cards }),
+  });
+  readonly #textsCursor = new JournalCursor<DocumentId>();
 
   /** Adds it on the right, and returns its id. */
   addColumn(title: string): string {
@@ -112,31 +120,36 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
   updateCard(card: string, fields: Partial<CardFields>): void {
     checkCard(fields);
     const { title, note, tags, people } = fields;
-    const { id } = this.#card(card);
-    const directory = this.context.directory();
-    const before = cardReader(this.document, { directory, noteOf: () => '' })(id);
-    const names = people?.map(cleanTitle) ?? before.people.map(({ name }) => name);
+    const { id, title: storedTitle } = this.#card(card);
     this.run(() => {
       this.transact(document => {
-        if (title !== undefined && cleanTitle(title) !== before.title)
+        if (title !== undefined && cleanTitle(title) !== storedTitle)
           document.tree(boardTree).set(id, 'title', cleanTitle(title));
-        if (tags !== undefined) changeTags(id, before.tags, tags)(document);
+        if (tags !== undefined) changeTags(id, cardReader(document)(id).tags, tags)(document);
         for (const { key } of cardValues) {
           const value = fields[key];
           if (value !== undefined) setCardValue(id, key, value === false ? null : value)(document);
         }
-        for (const person of before.people)
-          if (!names.includes(person.name)) assign(id, person, false, directory)(document);
-        for (const name of names)
-          if (!before.people.some(person => person.name === name))
-            assign(id, this.#person(name), true, directory)(document);
+        if (people !== undefined) this.#assign(id, people.map(cleanTitle));
       });
+      if (note === undefined) return;
       const stored = this.#note(id);
-      if (note === undefined || note === stored.read()) return;
+      if (note === stored.read()) return;
       stored.settle();
       this.context.space.textOf(stored.id).set(note);
       stored.settle();
     });
+  }
+
+  #assign(card: OpId, names: readonly string[]): void {
+    const { document } = this;
+    const directory = this.context.directory();
+    const { people } = cardReader(document, { directory, noteOf: () => '' })(card);
+    for (const person of people)
+      if (!names.includes(person.name)) assign(card, person, false, directory)(document);
+    for (const name of names)
+      if (!people.some(person => person.name === name))
+        assign(card, this.#person(name), true, directory)(document);
   }
 
   /** By default to the end of the column. */
@@ -164,32 +177,34 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
 
   /** @internal */
   protected read(): BoardSnapshot {
-    const directory = this.context.directory();
-    const columns = this.#board().columns.map(column => ({
-      id: column.key,
-      title: column.title,
-      cards: column.cards.map(({ id, key, title, note, tags, people, ...values }) => ({
-        id: key,
-        title,
-        note,
-        tags,
-        people: people.map(({ name }) => name),
-        ...(mapCardValues(
-          'key',
-          ({ property, type }) => values[property] ?? (type === 'day' ? null : false),
-        ) as Pick<CardFields, CardValueKey>),
-        comments: readComments(this.document, id, directory).map(({ by, wallMs, text }) => ({
-          name: by.name,
-          at: new Date(wallMs).toISOString(),
-          text,
-        })),
-      })),
-    }));
-    return { columns };
+    this.#view.textsChanged(this.#textsCursor.take(this.context.texts));
+    return { columns: this.#view.read(this.context.directory()) };
+  }
+  #snapshotOf(card: Card, directory: Directory): CardSnapshot {
+    const { id, key, title, note, tags, people } = card;
+    return {
+      id: key,
+      title,
+      note,
+      tags,
+      people: people.map(({ name }) => name),
+      ...(mapCardValues(
+        'key',
+        ({ property, type }) => card[property] ?? (type === 'day' ? null : false),
+      ) as Pick<CardFields, CardValueKey>),
+      comments:
+        card.commentCount === undefined
+          ? []
+          : readComments(this.document, id, directory).map(({ by, wallMs, text }) => ({
+              name: by.name,
+              at: new Date(wallMs).toISOString(),
+              text,
+            })),
+    };
   }
 
   #board(): Board {
-    return readBoard(this.document, undefined, {
+    return readBoard(this.document, {
       directory: this.context.directory(),
       noteOf: card => this.#note(card).read(),
     });
@@ -198,28 +213,26 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
     return new Note(this.context, this.documentId, boardTree, card);
   }
   #person(name: string): StoredPerson {
+    const wanted = comparableTitle(name);
     const [member, namesake] = this.context
       .directory()
       .everyone()
-      .filter(person => comparableTitle(person.name) === comparableTitle(name));
+      .filter(person => comparableTitle(person.name) === wanted);
     return member !== undefined && namesake === undefined ? member : { name, colour: 1 };
   }
   #column(reference: string): Item {
-    return this.#pick('column', this.document.tree(boardTree).children(), reference);
+    return this.#pick('column', reference);
   }
   #card(reference: string): Item {
-    const tree = this.document.tree(boardTree);
-    const node = nodeOf(reference);
-    // An id needs no search of the board.
-    const nodes = node !== undefined && isLive(tree, node) ? [node] : Array.from(tree.walk(), ({ id }) => id);
-    return this.#pick(
-      'card',
-      nodes.filter(id => tree.spotOf(id)?.parent !== 'root'),
-      reference,
-    );
+    return this.#pick('card', reference);
   }
-  #pick(what: string, nodes: readonly OpId[], reference: string): Item {
-    const tree = this.document.tree(boardTree);
+  #pick(what: 'column' | 'card', reference: string): Item {
+    const tree = this.document.tree(boardTree).crdt;
+    const nodes = this.candidates(
+      boardTree,
+      reference,
+      id => (tree.parentOf(id) === 'root') === (what === 'column'),
+    );
     return pick(
       what,
       nodes.map(id => ({ id, key: keyOf(id), title: cleanTitle(tree.get(id, 'title')) })),

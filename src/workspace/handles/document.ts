@@ -2,9 +2,11 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
+import { NodeIndex } from '../../crdt/views/name-index.ts';
+import { decodeSpan } from '../../base/time-span.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
-import { checkText, WorkspaceError } from '../arguments.ts';
+import { checkText, comparableTitle, WorkspaceError } from '../arguments.ts';
 import type { WorkspaceContext } from '../context.ts';
 import {
   notices,
@@ -15,11 +17,9 @@ import {
   type Party,
 } from '../model/agreed.ts';
 import { removeDocument, renameDocument, restoreDocument, type CatalogueEntry } from '../model/catalogue.ts';
-import { trashNode } from '../model/edits.ts';
-import { isNoteOf } from '../model/note-ids.ts';
+import { isLive, nodeOf, trashNode } from '../model/edits.ts';
 import type { Target } from '../model/review.ts';
 import { titleOf, titleUnits } from '../model/titles.ts';
-import { stable } from '../stable.ts';
 
 /** @internal */
 export const shownTitle = (context: WorkspaceContext, { documentId, kind, title }: CatalogueEntry): string =>
@@ -49,7 +49,13 @@ export abstract class DocumentHandle<Snapshot> {
   protected readonly context: WorkspaceContext;
   /** @internal */
   protected readonly documentId: DocumentId;
-  readonly #snapshot = stable(() => ({ title: this.title, deleted: this.deleted, ...this.read() }));
+  /** The names by which `pick` may find each item. */
+  readonly #titles = new NodeIndex((tree, id) => {
+    const title = cleanTitle(tree.get(id, 'title'));
+    const label = decodeSpan(tree.get(id, 'when'), title)?.label;
+    return (label === undefined ? [title] : [title, label]).map(comparableTitle);
+  });
+  #snapshot: Readonly<Record<string, unknown>> = {};
 
   /** @internal */
   constructor(context: WorkspaceContext, documentId: DocumentId) {
@@ -79,9 +85,15 @@ export abstract class DocumentHandle<Snapshot> {
     return cleanTitle(this.#entry.get('title'));
   }
 
-  /** A frozen snapshot, and the same object until something changes. It reads the whole document. */
+  /** A frozen snapshot, and the same object until something changes. Parts that have not changed keep their identity. */
   toJSON(): Snapshot & { readonly title: string; readonly deleted: boolean } {
-    return this.#snapshot();
+    const snapshot = { title: this.title, deleted: this.deleted, ...this.read() };
+    const last = this.#snapshot;
+    const fields = Object.entries(snapshot);
+    const isSame =
+      fields.length === Object.keys(last).length && fields.every(([key, value]) => value === last[key]);
+    if (!isSame) this.#snapshot = Object.freeze(snapshot);
+    return this.#snapshot as typeof snapshot;
   }
   /** As the app exports it. */
   abstract toMarkdown(): string;
@@ -90,10 +102,7 @@ export abstract class DocumentHandle<Snapshot> {
   subscribe(
     notify: (snapshot: Snapshot & { readonly title: string; readonly deleted: boolean }) => void,
   ): () => void {
-    const { context, documentId } = this;
-    const isFor = (id: DocumentId): boolean =>
-      id === documentId || id === context.recordId || isNoteOf(id, documentId);
-    return context.watch(isFor, this.#snapshot, notify);
+    return this.context.watch(this.documentId, () => this.toJSON(), notify);
   }
 
   /** People who have voted or booked in it are notified. */
@@ -117,7 +126,10 @@ export abstract class DocumentHandle<Snapshot> {
     space.edits.run(() => catalogue.transact(document => restoreDocument(document, this.documentId)));
   }
 
-  /** @internal */
+  /**
+   * Each field is frozen, and the same object for as long as it is equal.
+   * @internal
+   */
   protected abstract read(): Snapshot;
   /**
    * To the item with this key or, without one, to any item.
@@ -129,6 +141,18 @@ export abstract class DocumentHandle<Snapshot> {
   /** @internal */
   protected get document(): Document {
     return this.context.valuesOf(this.documentId).document;
+  }
+
+  /**
+   * The nodes among which `pick` would choose: the one with this id, or else those with such a title.
+   * @internal
+   */
+  protected candidates(treeName: string, reference: string, isItem: (node: OpId) => boolean): OpId[] {
+    const tree = this.document.tree(treeName);
+    const counts = (node: OpId): boolean => isLive(tree, node) && isItem(node);
+    const node = nodeOf(reference);
+    if (node !== undefined && counts(node)) return [node];
+    return this.#titles.of(tree.crdt).find(comparableTitle(reference)).filter(counts);
   }
 
   /**
@@ -186,6 +210,7 @@ export abstract class DocumentHandle<Snapshot> {
     this.#notify(node, parties, notices.renamed(from, to, verb));
   }
   #notify(node: Target['node'], parties: readonly Party[], notice: Notice): void {
+    if (parties.length === 0) return;
     const [author, directory] = [this.context.self.deviceId, this.context.directory()];
     const others = parties.filter(({ deviceId }) => !directory.isSame(deviceId, author));
     const target = { documentId: this.documentId, ...(node && { node }) };

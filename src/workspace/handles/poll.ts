@@ -1,7 +1,8 @@
 /** The public handle of a poll, and its snapshots. */
-import type { DeviceId } from '../../base/ids.ts';
+import { sameOr, shared } from '../../base/sharing.ts';
 import { datedTitle } from '../../base/time-span.ts';
 import { keyOf } from '../../base/values.ts';
+import { JournalCursor } from '../../crdt/journal.ts';
 import {
   checkKeys,
   checkOneOf,
@@ -16,7 +17,7 @@ import { csvOf } from '../export/csv.ts';
 import { pollAsMarkdown, pollTables } from '../export/poll-export.ts';
 import {
   hasInbox,
-  readClosing,
+  isPollClosed,
   readRespondents,
   replies,
   reply,
@@ -29,11 +30,17 @@ import {
   changeRules,
   count,
   pollTree,
-  readBallots,
-  type Answer,
+  chosenBy,
+  countOf,
+  readOption,
+  readOptions,
+  readRules,
+  readVotes,
+  type Option,
   type Poll,
   duplicateKeys,
 } from '../model/poll.ts';
+import type { Directory } from '../model/people.ts';
 import { DocumentHandle, type Commitments } from './document.ts';
 
 /** A poll's answer with its votes, as plain data. */
@@ -62,6 +69,14 @@ export interface PollSnapshot {
 /** Its title is the question. Methods take an answer by its id, or by its title if that is unique. */
 export class PollHandle extends DocumentHandle<PollSnapshot> {
   readonly kind = 'poll';
+  readonly #cursor = new JournalCursor<string>();
+  readonly #countsCursor = new JournalCursor<string>();
+  /** By key. `option` is what the snapshot was read from; undefined once its votes or its count may differ. */
+  readonly #answers = new Map<string, { option: Option | undefined; readonly snapshot: AnswerSnapshot }>();
+  /** `replied`: the keys of the answers that anybody had replied to. */
+  #last:
+    | { readonly snapshot: PollSnapshot; readonly directory: Directory; readonly replied: readonly string[] }
+    | undefined;
 
   /** Returns its id. A time is appended to the title, and allows several answers, as in the app. */
   addAnswer(title: string, time?: Time): string {
@@ -105,7 +120,11 @@ export class PollHandle extends DocumentHandle<PollSnapshot> {
     const [self, directory] = [this.context.self, this.context.directory()];
     this.transact(document => {
       this.recordTitles(chosen, self.deviceId);
-      const replaced = choice === 'yes' && !several ? this.#chosenBy(self.deviceId) : [];
+      const shown = duplicateKeys(document);
+      const devices = choice === 'yes' && !several ? directory.devicesOf(self.deviceId) : [];
+      const replaced = devices
+        .flatMap(device => chosenBy(document, device))
+        .map(key => shown.get(key) ?? key);
       for (const other of replaced)
         if (other !== chosen.key) reply(self, other, undefined, directory)(document);
       reply(self, chosen.key, choice ?? undefined, directory)(document);
@@ -114,7 +133,8 @@ export class PollHandle extends DocumentHandle<PollSnapshot> {
   /** Counts a tally up or down by one. */
   count(answer: string, amount: 1 | -1 = 1): void {
     checkOneOf('amount', amount, [1, -1]);
-    this.transact(count(pick('answer', this.#openPoll('tally').answers, answer).key, amount));
+    this.#openPoll('tally');
+    this.transact(count(this.#answer(answer).key, amount));
   }
 
   toMarkdown(): string {
@@ -128,51 +148,80 @@ export class PollHandle extends DocumentHandle<PollSnapshot> {
 
   /** @internal */
   protected read(): PollSnapshot {
-    const { by, several, answers } = this.#poll();
-    const people = readRespondents(this.document, this.context.directory());
-    const namesOf = (key: string, given: string) =>
+    const { document } = this;
+    const last = this.#last;
+    const directory = this.context.directory();
+    const hasChanged = this.#cursor.hasChanged(document.root.crdt);
+    if (!hasChanged && last?.directory.equals(directory) === true) return last.snapshot;
+    const rules = readRules(document);
+    const { voters } = readVotes(document, directory);
+    const people = readRespondents(document, directory);
+    const replied = people.flatMap(person => [...person.replies.keys()]);
+    const counted = this.#countsCursor.take(document.map('counts').crdt);
+    const isAllStale = counted === undefined || rules.by !== last?.snapshot.by;
+    // Deleted answers too, since they can be restored.
+    for (const key of isAllStale ? this.#answers.keys() : [...counted, ...replied, ...last.replied]) {
+      const known = this.#answers.get(key);
+      if (known !== undefined) known.option = undefined;
+    }
+    const namesOf = (key: string, given: string): string[] =>
       people.filter(person => person.replies.get(key) === given).map(({ name }) => name);
-    return {
-      by,
-      several,
-      closed: this.#isClosed,
-      answers: answers.map(({ key, title, when, voters, count: tally }) => ({
+    const answers = readOptions(document).map(option => {
+      const { key, title, when, duplicates } = option;
+      const known = this.#answers.get(key);
+      if (known?.option === option && !duplicates) return known.snapshot;
+      const yes = voters.get(key)?.map(({ name }) => name) ?? [];
+      const snapshot = shared(known?.snapshot, {
         id: key,
         title,
         ...(when && { time: timeOf(when) }),
-        count: by === 'tally' ? tally : voters.length,
-        yes: voters.map(({ name }) => name),
+        count: rules.by === 'tally' ? countOf(document, option) : yes.length,
+        yes,
         maybe: namesOf(key, 'maybe'),
         no: namesOf(key, 'no'),
-      })),
+      });
+      this.#answers.set(key, { option, snapshot });
+      return snapshot;
+    });
+    const snapshot = {
+      ...rules,
+      closed: isPollClosed(document),
+      answers: sameOr(last?.snapshot.answers, answers),
     };
+    this.#last = { snapshot, directory, replied };
+    return snapshot;
   }
   /** @internal */
   protected override commitments(key: string | undefined): Commitments {
     return {
       verb: 'voted for',
-      parties: partiesOf(readRespondents(this.document, this.context.directory()), key),
+      parties: partiesOf(readRespondents(this.document, this.context.directory(), key), key),
     };
   }
 
   #poll(): Poll {
     return readResult(this.document, this.context.directory());
   }
-  #chosenBy(deviceId: DeviceId): string[] {
-    const directory = this.context.directory();
-    return readBallots(this.document, directory).flatMap(({ voter, chosen }) =>
-      directory.isSame(voter.deviceId, deviceId) ? chosen : [],
+  #answer(reference: string): Option {
+    const { document } = this;
+    const tree = document.tree(pollTree).crdt;
+    const hidden = duplicateKeys(document);
+    const shown = hidden.get(reference) ?? reference;
+    const nodes = this.candidates(
+      pollTree,
+      shown,
+      id => tree.parentOf(id) === 'root' && !hidden.has(keyOf(id)),
+    );
+    return pick(
+      'answer',
+      nodes.map(id => readOption(document, id)),
+      shown,
     );
   }
-  #answer(reference: string): Answer {
-    return pick('answer', this.#poll().answers, duplicateKeys(this.document).get(reference) ?? reference);
-  }
-  get #isClosed(): boolean {
-    return readClosing(this.document, [], this.context.directory()) !== undefined;
-  }
-  #openPoll(by: Poll['by']): Poll {
-    const poll = this.#poll();
-    if (this.#isClosed) throw new WorkspaceError('poll-rules', `the poll "${this.title}" is closed`);
+  #openPoll(by: Poll['by']): Pick<Poll, 'by' | 'several'> {
+    const poll = readRules(this.document);
+    if (isPollClosed(this.document))
+      throw new WorkspaceError('poll-rules', `the poll "${this.title}" is closed`);
     if (poll.by !== by)
       throw new WorkspaceError(
         'poll-rules',

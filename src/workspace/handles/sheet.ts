@@ -7,19 +7,26 @@ import {
   confirmedOf,
   earlier,
   placesMax,
-  readSlots,
+  readSlot,
   sheetTree,
   shownState,
   turnAfter,
   markWithdrawn,
   type SheetSlot,
+  type BookingRequest,
   type BookingSheet,
 } from '../../services/bookings/booking-sheet.ts';
 import { limitOf } from '../../services/bookings/sheet-rules.ts';
 import { closingOf } from '../../services/bookings/sign-up.ts';
 import { RequestIndex } from '../../services/bookings/request-index.ts';
-import { datedTitle, groupDuplicates } from '../../base/time-span.ts';
-import { keyOf } from '../../base/values.ts';
+import { resourcesAtMostIn } from '../../services/bookings/dated-slots.ts';
+import type { OpId } from '../../crdt/context.ts';
+import { JournalCursor } from '../../crdt/journal.ts';
+import { NodeIndex } from '../../crdt/views/name-index.ts';
+import { sameOr, shared } from '../../base/sharing.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { datedTitle, decodeSpan, identityOf } from '../../base/time-span.ts';
+import { cleanTitle, keyOf } from '../../base/values.ts';
 import {
   checkKeys,
   checkOneOf,
@@ -34,8 +41,10 @@ import {
 import { csvOf } from '../export/csv.ts';
 import { bookingsAsMarkdown, sheetTables } from '../export/sheet-export.ts';
 import { allowanceOf, setLimit } from '../model/allowance.ts';
-import { isLive } from '../model/edits.ts';
-import { isPast, partiesOf, readSheet, resourcesUsed } from '../model/sheet.ts';
+import { readCatalogue } from '../model/catalogue.ts';
+import type { Directory } from '../model/people.ts';
+import { isLive, nodeOf } from '../model/edits.ts';
+import { isPast, partiesOf, readSheet, resourcesUsed, withPresentName } from '../model/sheet.ts';
 import { DocumentHandle, type Commitments } from './document.ts';
 import {
   pickSlotValues,
@@ -113,8 +122,15 @@ export type BookingOutcome =
 export class SheetHandle extends DocumentHandle<SheetSnapshot> {
   readonly kind = 'bookings';
   #index: RequestIndex | undefined;
-  /** Undefined if there are duplicates: which of them show depends on the requests. */
-  #distinctSlots: readonly SheetSlot[] | undefined;
+  readonly #dates = new NodeIndex((tree, id) => {
+    const when = decodeSpan(tree.get(id, 'when'), cleanTitle(tree.get(id, 'title')));
+    return when ? [identityOf(when)] : [];
+  });
+  readonly #cursor = new JournalCursor<string>();
+  #last: { readonly sheet: BookingSheet; readonly directory: Directory } | undefined;
+  /** By key. */
+  readonly #snapshots = new Map<string, { readonly slot: SheetSlot; readonly snapshot: SlotSnapshot }>();
+  #slots: readonly SlotSnapshot[] | undefined;
 
   /** Returns its id. */
   addSlot(title: string, options: SlotOptions = {}): string {
@@ -125,7 +141,9 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     checkOneOf('kind', kind, slotKinds);
     checkWhole('places', places, 1, kind === 'slot' ? 1 : placesMax);
     const when = time && parseTime(time, title);
-    if (resourcesUsed(this.context.entries.read(), this.context) >= resourcesMax) throw full();
+    const catalogue = readCatalogue(this.context.catalogue.document, this.context.firstPage);
+    const mayBeFull = resourcesUsed(catalogue, this.context, resourcesAtMostIn) >= resourcesMax;
+    if (mayBeFull && resourcesUsed(catalogue, this.context) >= resourcesMax) throw full();
     const slot = {
       ...values,
       title: when ? datedTitle(when) : title,
@@ -253,67 +271,99 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
 
   /** @internal */
   protected read(): SheetSnapshot {
-    const { slots: sheetSlots, requests } = this.#sheet();
-    const { decisions, self } = this.context;
+    const sheet = this.#sheet();
     const directory = this.context.directory();
-    const slots = new Map(
-      sheetSlots.map(slot => [slot.resource, { slot, bookings: [] as BookingSnapshot[] }]),
+    const requests = groupBy(sheet.requests.toSorted(earlier), ({ resource }) => resource);
+    const slots = sheet.slots.map(slot =>
+      this.#snapshotOf(slot, requests.get(slot.resource) ?? [], directory),
     );
-    for (const request of requests.toSorted(earlier)) {
-      const entry = slots.get(request.resource);
-      const state = shownState(decisions, request);
-      entry?.bookings.push({
-        id: request.name,
-        name: request.who,
-        mine: directory.isSame(request.deviceId, self.deviceId),
-        status: statusOf(state, request.isWithdrawn),
-        ...(state && 'place' in state && { place: entry.slot.pool ? 1 : state.place }),
-        ...(state?.type === 'refused' && { reason: state.reason }),
-      });
-    }
+    this.#slots = sameOr(this.#slots, slots);
     return {
       limit: limitOf(this.document),
       ...(closingOf(this.document) && { closed: true }),
-      slots: Array.from(
-        slots.values(),
-        ({
-          slot: { key, title, kind, places, when, ...rest },
-          bookings,
-        }): Declaring<SlotSnapshot, SlotValueKey> => ({
-          id: key,
-          title,
-          kind,
-          places,
-          ...(when && { time: timeOf(when) }),
-          ...pickSlotValues(rest),
-          bookings,
-        }),
-      ),
+      slots: this.#slots,
     };
+  }
+  /** The Raft group's decisions have no journal, so a slot with requests is always read. */
+  #snapshotOf(slot: SheetSlot, requests: readonly BookingRequest[], directory: Directory): SlotSnapshot {
+    const { key, title, kind, places, when } = slot;
+    const known = this.#snapshots.get(key);
+    if (known?.slot === slot && requests.length + known.snapshot.bookings.length === 0) return known.snapshot;
+    const { decisions, replica } = this.context;
+    const bookings = requests.map((request): BookingSnapshot => {
+      const state = shownState(decisions, request);
+      return {
+        id: request.name,
+        name: request.who,
+        mine: directory.isSame(request.deviceId, replica.deviceId),
+        status: statusOf(state, request.isWithdrawn),
+        ...(state && 'place' in state && { place: slot.pool ? 1 : state.place }),
+        ...(state?.type === 'refused' && { reason: state.reason }),
+      };
+    });
+    const snapshot = shared<Declaring<SlotSnapshot, SlotValueKey>>(known?.snapshot, {
+      id: key,
+      title,
+      kind,
+      places,
+      ...(when && { time: timeOf(when) }),
+      ...pickSlotValues(slot),
+      bookings,
+    });
+    this.#snapshots.set(key, { slot, snapshot });
+    return snapshot;
   }
   /** @internal */
   protected override commitments(key: string | undefined): Commitments {
-    const requests = this.#sheet().requests.filter(
-      ({ resource }) => key === undefined || resource.endsWith(`/${key}`),
-    );
-    return { verb: 'booked', parties: partiesOf(requests, this.context.decisions) };
+    const node = nodeOf(key);
+    // Only the whole sheet says which requests count for a duplicate, or for a seat of a pool.
+    const isPlain =
+      node === undefined || (this.#tree.parentOf(node) === 'root' && !this.#hasDuplicates(node));
+    const requests = isPlain ? [...this.#updateIndex().requests.values()] : this.#sheet().requests;
+    const own = requests.filter(({ resource }) => key === undefined || resource.endsWith(`/${key}`));
+    const directory = own.length === 0 ? undefined : this.context.directory();
+    const named = directory ? own.map(request => withPresentName(request, directory)) : [];
+    return { verb: 'booked', parties: partiesOf(named, this.context.decisions) };
   }
 
   #sheet(): BookingSheet {
-    return readSheet(this.document, this.documentId, this.context.directory(), this.context.decisions);
+    const { document, documentId } = this;
+    const directory = this.context.directory();
+    const last = this.#cursor.hasChanged(document.root.crdt) ? undefined : this.#last;
+    if (last?.directory.equals(directory) === true && last.sheet.isContested !== true) return last.sheet;
+    const sheet = readSheet(document, documentId, directory, this.context.decisions);
+    this.#last = { sheet, directory };
+    return sheet;
+  }
+  get #tree() {
+    return this.document.tree(sheetTree).crdt;
   }
   #slot(reference: string): SheetSlot {
-    this.#updateIndex();
-    return pick('slot', this.#distinctSlots ?? this.#sheet().slots, reference);
+    const nodes = this.candidates(sheetTree, reference, id => this.#isSlot(id));
+    // Which of the duplicates show depends on the requests.
+    if (nodes.some(id => this.#hasDuplicates(id))) return pick('slot', this.#sheet().slots, reference);
+    return pick(
+      'slot',
+      nodes.map(id => readSlot(this.document, this.documentId, id)),
+      reference,
+    );
+  }
+  /** A child of the root, or of a pool there. */
+  #isSlot(id: OpId): boolean {
+    const tree = this.#tree;
+    const parent = tree.parentOf(id);
+    if (typeof parent !== 'object') return tree.get(id, 'isPool') !== true;
+    return tree.parentOf(parent) === 'root' && tree.get(parent, 'isPool') === true;
+  }
+  #hasDuplicates(id: OpId): boolean {
+    const { when } = readSlot(this.document, this.documentId, id);
+    return when !== undefined && this.#dates.of(this.#tree).find(identityOf(when)).length > 1;
   }
   #updateIndex(): RequestIndex {
     const { document, documentId } = this;
     // A fork or a key rotation replaces the document.
     if (this.#index?.document !== document) this.#index = new RequestIndex(document, documentId);
-    if (this.#index.update().type === 'reset') {
-      const { slots } = readSlots(document, documentId, []);
-      this.#distinctSlots = groupDuplicates(slots).length === slots.length ? slots : undefined;
-    }
+    this.#index.update();
     return this.#index;
   }
 }

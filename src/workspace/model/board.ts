@@ -16,13 +16,7 @@ import { Directory, encodePerson, personIn, type StoredPerson } from './people.t
 import { isLive, moveNode, setMember, together, type Edit, setValue } from './edits.ts';
 import { noteLengthMax } from './notes.ts';
 import { cardCommentsMap, readComments, type CardComment } from './card-comments.ts';
-import {
-  cardValueEntries,
-  cardValues,
-  readCardValues,
-  type CardValueKey,
-  type CardValues,
-} from './card-values.ts';
+import { cardValueEntries, readCardValues, type CardValueKey, type CardValues } from './card-values.ts';
 
 export const boardTree = 'board';
 /** All tags of a card, as one line with commas. */
@@ -65,24 +59,22 @@ const nodes = (document: Document) => document.tree(boardTree);
 export function cardReader(document: Document, context?: BoardContext): (id: OpId) => Card {
   const tree = nodes(document);
   const [tagsOf, peopleOf] = [setsIn(document, 'tags'), setsIn(document, 'people')];
-  const withText = new Set(document.map('notes').keys());
-  const commented = new Set(document.map(cardCommentsMap).keys());
+  const [notes, comments] = [document.map('notes'), document.map(cardCommentsMap)];
   const directory = context?.directory ?? new Directory();
   return id => {
     const key = keyOf(id);
     return {
-      ...readCardValues(name => tree.get(id, name)),
-      ...(commented.has(key) && { commentCount: document.map(cardCommentsMap).list(key).length }),
       id,
       key,
       title: cleanTitle(tree.get(id, 'title')),
-      note:
-        context && withText.has(key) ? context.noteOf(id) : textValue(tree.get(id, 'note'), noteLengthMax),
+      note: context && notes.has(key) ? context.noteOf(id) : textValue(tree.get(id, 'note'), noteLengthMax),
       tags: tagsOf(key).map(cleanTitle).filter(Boolean),
       people: peopleOf(key)
         .map(value => personIn(value, directory))
         .filter(({ name }) => name !== '')
         .filter((one, at, all) => all.findIndex(other => isSamePerson(one, other, directory)) === at),
+      ...readCardValues(name => tree.get(id, name)),
+      ...(comments.has(key) && { commentCount: comments.list(key).length }),
     };
   };
 }
@@ -92,42 +84,24 @@ export const isSamePerson = (a: StoredPerson, b: StoredPerson, directory: Direct
     ? directory.isSame(a.deviceId, b.deviceId)
     : a.name === b.name;
 
-/** `before`: the last result. Cards and columns that have not changed are the same objects. */
-export function readBoard(document: Document, before?: Board, context?: BoardContext): Board {
+/** Reads all of it. board-view.ts is for those who read it after every change. */
+export function readBoard(document: Document, context?: BoardContext): Board {
   const tree = nodes(document);
   const cardOf = cardReader(document, context);
-  const known = new Map(before?.columns.map(column => [column.key, column]));
-  const knownCards = new Map(before?.columns.flatMap(({ cards }) => cards.map(card => [card.key, card])));
-  const columns = tree.children().map((id): Column => {
+  const columns = tree.children().map((id): Column => ({
+    id,
+    key: keyOf(id),
+    title: cleanTitle(tree.get(id, 'title')),
     // No screen puts a card inside a card. If it happens, it counts as a card of the column.
-    const cards = [...tree.walk(id)].map(({ id: card }): Card => {
-      const read = cardOf(card);
-      const last = knownCards.get(read.key);
-      return last !== undefined && saysSame(last, read) ? last : read;
-    });
-    const read = { id, key: keyOf(id), title: cleanTitle(tree.get(id, 'title')), cards };
-    const last = known.get(read.key);
-    const isSame =
-      last?.title === read.title &&
-      last.cards.length === cards.length &&
-      cards.every((card, at) => card === last.cards[at]);
-    return isSame ? last : read;
-  });
+    cards: Array.from(tree.walk(id), ({ id: card }) => cardOf(card)),
+  }));
   return { columns };
 }
 
 /** Reads a map of sets by card. Most cards have none, and asking for one would create it. */
 function setsIn(document: Document, name: 'tags' | 'people'): (card: string) => readonly Value[] {
   const sets = document.map(name);
-  const keys = new Set(sets.keys());
-  return card => (keys.has(card) ? sets.orSet(card).values() : []);
-}
-
-function saysSame(a: Card, b: Card): boolean {
-  if (a.title !== b.title || a.note !== b.note || a.commentCount !== b.commentCount) return false;
-  if (cardValues.some(({ property }) => a[property] !== b[property])) return false;
-  const plain = a.tags.length + b.tags.length + a.people.length + b.people.length === 0;
-  return plain || JSON.stringify([a.tags, a.people]) === JSON.stringify([b.tags, b.people]);
+  return card => (sets.has(card) ? sets.orSet(card).values() : []);
 }
 
 /** The columns of a new board. Only its creator writes them, so nobody doubles them. */

@@ -13,8 +13,11 @@
  */
 import { isId, noticeEntryIds, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { DocumentMap } from '../../crdt/document/handles/map.ts';
+import { JournalCursor } from '../../crdt/journal.ts';
 import type { Value } from '../../crdt/value.ts';
+import { IdListView } from '../../crdt/views/id-list-view.ts';
+import { perDocument } from '../../crdt/views/per-document.ts';
+import { sameOr, shared } from '../../base/sharing.ts';
 import { cleanTitle } from '../../base/values.ts';
 import { isKnownKind, type DocumentKind } from '../../base/document-kinds.ts';
 
@@ -58,43 +61,102 @@ export interface ReadEntry {
   readonly isRemoved: boolean;
 }
 
-/** `read`: entries that are known to be unchanged. Entries that had to be read are added to it. */
-export function readCatalogue(
-  document: Document,
-  firstPage: DocumentId,
-  read = new Map<DocumentId, ReadEntry>(),
-): Catalogue {
+/** Undefined if the catalogue has no such document. */
+function readEntry(document: Document, firstPage: DocumentId, id: DocumentId): ReadEntry | undefined {
   const known = document.map('documents');
-  const documents: CatalogueEntry[] = [];
-  const removed: RemovedEntry[] = [];
-  const { unplaced, placed } = idsIn(document, firstPage);
-  for (const id of [...unplaced, ...placed]) {
-    let one = read.get(id);
-    if (one === undefined) read.set(id, (one = readEntry(known.map(id), id, firstPage)));
-    (one.isRemoved ? removed : documents).push(one.entry);
-  }
-  return { name: cleanTitle(document.root.get('name')), documents, removed };
-}
-
-/** All existing ids, once each. `unplaced`: those that are in no list. */
-function idsIn(
-  document: Document,
-  firstPage: DocumentId,
-): Readonly<Record<'unplaced' | 'placed', readonly DocumentId[]>> {
-  const known = new Set<Value>([firstPage, ...document.map('documents').keys().filter(isId)]);
-  for (const id of noticeEntryIds) known.delete(id);
-  const ordered = new Set(document.list('order').toArray());
-  const only = (ids: ReadonlySet<Value>, holds: (id: Value) => boolean) =>
-    [...ids].filter(holds) as DocumentId[];
-  return { unplaced: only(known, id => !ordered.has(id)), placed: only(ordered, id => known.has(id)) };
-}
-
-function readEntry(entry: DocumentMap, documentId: DocumentId, firstPage: DocumentId): ReadEntry {
-  const kind = documentId === firstPage ? 'page' : kindOf(entry.get('kind'));
-  const listed = { documentId, kind, title: cleanTitle(entry.get('title')) };
+  if (id !== firstPage && (!isId(id) || noticeEntryIds.includes(id) || !known.has(id))) return undefined;
+  const entry = known.map(id);
+  const kind = id === firstPage ? 'page' : kindOf(entry.get('kind'));
+  const listed = { documentId: id, kind, title: cleanTitle(entry.get('title')) };
   const isRemoved = entry.get('removed') === true;
   return { entry: isRemoved ? { ...listed, ...removerOf(entry.get('remover')) } : listed, isRemoved };
 }
+
+/** A newcomer receives thousands of documents one by one, so only the entries that have changed are read again. */
+class CatalogueView {
+  readonly #document: Document;
+  readonly #firstPage: DocumentId;
+  readonly #rootCursor = new JournalCursor<string>();
+  readonly #cursor = new JournalCursor<string>();
+  readonly #entries = new Map<string, ReadEntry>();
+  readonly #documents = this.#placedWhere(false);
+  readonly #removed = this.#placedWhere(true);
+  #unplaced: readonly DocumentId[] = [];
+  #catalogue: Catalogue | undefined;
+  #isStale = true;
+
+  constructor(document: Document, firstPage: DocumentId) {
+    this.#document = document;
+    this.#firstPage = firstPage;
+  }
+
+  /** The documents that are in no list. */
+  get unplaced(): readonly DocumentId[] {
+    this.#update();
+    return this.#unplaced;
+  }
+
+  get(id: string): ReadEntry | undefined {
+    this.#update();
+    return this.#entries.get(id);
+  }
+
+  read(): Catalogue {
+    this.#update();
+    const last = this.#catalogue;
+    if (last !== undefined && !this.#isStale) return last;
+    this.#isStale = false;
+    const unplaced = this.#unplaced.map(id => this.#entries.get(id) as ReadEntry);
+    const unplacedWhere = (is: boolean) =>
+      unplaced.flatMap(({ entry, isRemoved }) => (isRemoved === is ? entry : []));
+    const next = {
+      name: cleanTitle(this.#document.root.get('name')),
+      documents: sameOr(last?.documents, [...unplacedWhere(false), ...this.#documents.items()]),
+      removed: sameOr(last?.removed, [...unplacedWhere(true), ...this.#removed.items()]),
+    };
+    const isSame =
+      last?.name === next.name && last.documents === next.documents && last.removed === next.removed;
+    return (this.#catalogue = isSame ? last : Object.freeze(next));
+  }
+
+  #placedWhere(isRemoved: boolean): IdListView<RemovedEntry> {
+    return new IdListView(
+      id => this.#entries.get(id)?.isRemoved === isRemoved,
+      id => this.#entries.get(id)?.entry as RemovedEntry,
+    );
+  }
+
+  #update(): void {
+    const document = this.#document;
+    if (this.#rootCursor.take(document.root.crdt)?.some(key => catalogueKeys.includes(key)) === false) return;
+    this.#isStale = true;
+    const entries = this.#entries;
+    const known = document.map('documents');
+    const changed = this.#cursor.take(known.crdt);
+    for (const id of new Set(changed ?? [this.#firstPage, ...known.keys(), ...entries.keys()])) {
+      const entry = readEntry(document, this.#firstPage, id as DocumentId);
+      if (entry === undefined) entries.delete(id);
+      else entries.set(id, shared(entries.get(id), entry));
+    }
+    for (const view of [this.#documents, this.#removed]) view.update(document.list('order').crdt, changed);
+    const isUnplaced = (id: string): id is DocumentId => entries.has(id) && !this.#documents.has(id);
+    const count = entries.size - this.#documents.length - this.#removed.length;
+    if (this.#unplaced.length === count && this.#unplaced.every(isUnplaced)) return;
+    const others = [...entries.keys()].filter(id => id !== this.#firstPage && isUnplaced(id));
+    this.#unplaced = [this.#firstPage, ...others.sort()].filter(isUnplaced);
+  }
+}
+
+const catalogueKeys = ['name', 'documents', 'order'];
+const viewOf = perDocument((document, firstPage: DocumentId) => new CatalogueView(document, firstPage));
+
+/** Frozen. It is the same object until something in it changes, and so is each list and each entry. */
+export const readCatalogue = (document: Document, firstPage: DocumentId): Catalogue =>
+  viewOf(document, firstPage).read();
+
+/** One document, which may be removed. Undefined if there is none with this id. */
+export const findEntry = (document: Document, firstPage: DocumentId, id: string): ReadEntry | undefined =>
+  viewOf(document, firstPage).get(id);
 
 function removerOf(value: Value | undefined): Pick<RemovedEntry, 'remover'> {
   const [name, wallMs] = Array.isArray(value) ? (value as readonly Value[]) : [];
@@ -136,7 +198,7 @@ export function placeDocument(
   before: DocumentId | undefined,
 ): void {
   const list = document.list('order');
-  const { unplaced } = idsIn(document, firstPage);
+  const { unplaced } = viewOf(document, firstPage);
   if (unplaced.length > 0) list.insert(0, ...unplaced);
   const all = list.toArray();
   const from = all.indexOf(documentId);

@@ -11,9 +11,18 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { readGuestLinks } from '../../services/guest-links/links.ts';
 import { descriptionOf } from './description.ts';
-import { decodePerson, encodePerson, type Directory, type PersonRef } from './people.ts';
+import { encodePerson, type Directory, type PersonRef } from './people.ts';
 import { setMember, together, type Edit, setValue } from './edits.ts';
-import { ballotOf, readBallots, type Answer, duplicateKeys, readPoll, type Poll } from './poll.ts';
+import {
+  ballotOf,
+  chosenBy,
+  voterOf,
+  readBallots,
+  type Answer,
+  duplicateKeys,
+  readPoll,
+  type Poll,
+} from './poll.ts';
 import type { AnswerFacts } from './fields.ts';
 import type { Party } from './agreed.ts';
 import { textValue } from '../../base/values.ts';
@@ -30,8 +39,15 @@ export interface Respondent extends PersonRef {
 
 const repliesOf = (document: Document, deviceId: string) => document.map('replies').map(deviceId);
 
-/** If a person's devices disagree, the more willing reply counts. */
-export function readRespondents(document: Document, directory: Directory): readonly Respondent[] {
+/**
+ * If a person's devices disagree, the more willing reply counts. With `only`, the key of an answer, people and
+ * replies that have nothing to do with it may be missing.
+ */
+export function readRespondents(
+  document: Document,
+  directory: Directory,
+  only?: string,
+): readonly Respondent[] {
   const people = new Map<DeviceId, PersonRef & { replies: Map<string, Reply> }>();
   const shown = duplicateKeys(document);
   const note = (voter: PersonRef, key: string, reply: Reply): void => {
@@ -41,12 +57,20 @@ export function readRespondents(document: Document, directory: Directory): reado
     if (replies.indexOf(reply) <= replies.indexOf(person.replies.get(key) ?? 'no'))
       person.replies.set(key, reply);
   };
-  for (const { voter, chosen } of readBallots(document, directory))
+  const stored =
+    only === undefined ? [] : [only, ...[...shown.keys()].filter(key => shown.get(key) === only)];
+  // A person with several devices goes by the first that has replied to anything.
+  const isReadWhole = (deviceId: DeviceId): boolean =>
+    only === undefined || directory.devicesOf(deviceId).length > 1;
+  const storedBy = (deviceId: DeviceId): readonly string[] =>
+    isReadWhole(deviceId)
+      ? chosenBy(document, deviceId)
+      : stored.filter(key => ballotOf(deviceId)(document).has(key));
+  for (const { voter, chosen } of readBallots(document, directory, storedBy))
     for (const key of chosen) note(voter, key, 'yes');
   for (const deviceId of document.map('replies').keys().filter(isId) as DeviceId[]) {
-    const { name, colour } = decodePerson(document.map('names').get(deviceId));
-    const voter = directory.resolve({ deviceId, name: name || 'Someone', colour });
-    for (const key of repliesOf(document, deviceId).keys()) {
+    const voter = voterOf(document, deviceId, directory);
+    for (const key of isReadWhole(deviceId) ? repliesOf(document, deviceId).keys() : stored) {
       const reply = repliesOf(document, deviceId).get(key);
       if (reply === 'maybe' || reply === 'no') note(voter, shown.get(key) ?? key, reply);
     }
@@ -194,6 +218,8 @@ function closedAtMsOf(document: Document): number {
   const last = itemsAt(document, 'closed').at(-1);
   return typeof last === 'number' ? last : 0;
 }
+
+export const isPollClosed = ({ root }: Document): boolean => Array.isArray(root.get('closed'));
 
 export interface Closing {
   /** Dates that were over by then cannot win. */

@@ -39,9 +39,9 @@ export const nodeOf = parseOpId;
 
 /** Whether this node exists and is not deleted. */
 export const isLive = (tree: DocumentTree, node: OpId): boolean =>
-  tree.spotOf(node) !== undefined && !tree.isDeleted(node);
+  tree.crdt.parentOf(node) !== undefined && !tree.isDeleted(node);
 
-const parentKey = (parent: Parent): string => (typeof parent === 'string' ? parent : keyOf(parent));
+export const parentKey = (parent: Parent): string => (typeof parent === 'string' ? parent : keyOf(parent));
 
 /** `index` does not count the node itself. `expected`: moves it only if it is still in that parent. */
 export const moveNode =

@@ -27,27 +27,32 @@ export type Row<T> = { readonly depth: number; readonly parent: Folder | undefin
 
 const entryOf = (catalogue: Document, documentId: DocumentId) => catalogue.map('documents').map(documentId);
 
+/** The key of the folder that a document names, if any. That folder may be gone. */
+export const folderOf = (catalogue: Document, documentId: DocumentId): Value | undefined =>
+  entryOf(catalogue, documentId).get('folder');
+
 /** At each level the folders by name, then the documents in their order. */
 export function rowsOf<T extends CatalogueEntry>(catalogue: Document, documents: readonly T[]): Row<T>[] {
   const tree = catalogue.tree(foldersTree);
-  const live = new Set<Value | undefined>([...tree.walk()].map(({ id }) => keyOf(id)));
-  const inFolder = new Map<Value | undefined, T[]>();
-  for (const document of documents) {
-    const named = live.size === 0 ? undefined : entryOf(catalogue, document.documentId).get('folder');
-    const key = live.has(named) ? named : undefined;
-    const those = inFolder.get(key) ?? [];
-    inFolder.set(key, those);
-    those.push(document);
-  }
-  const rowsIn = (parent: Folder | undefined, depth: number): Row<T>[] => [
-    ...tree
+  const top: T[] = [];
+  const inFolder = new Map(Array.from(tree.walk(), ({ id }): [Value | undefined, T[]] => [keyOf(id), []]));
+  for (const document of documents)
+    ((inFolder.size === 0 ? undefined : inFolder.get(folderOf(catalogue, document.documentId))) ?? top).push(
+      document,
+    );
+  const rows: Row<T>[] = [];
+  const addRowsIn = (parent: Folder | undefined, depth: number): void => {
+    const folders = tree
       .children(parent?.id)
-      .map(id => ({ id, key: keyOf(id), title: cleanTitle(tree.get(id, 'title')) }))
-      .sort((a, b) => a.title.localeCompare(b.title))
-      .flatMap(folder => [{ folder, parent, depth }, ...rowsIn(folder, depth + 1)]),
-    ...(inFolder.get(parent?.key) ?? []).map(document => ({ document, parent, depth })),
-  ];
-  return rowsIn(undefined, 0);
+      .map(id => ({ id, key: keyOf(id), title: cleanTitle(tree.get(id, 'title')) }));
+    for (const folder of folders.sort((a, b) => a.title.localeCompare(b.title))) {
+      rows.push({ folder, parent, depth });
+      addRowsIn(folder, depth + 1);
+    }
+    for (const document of inFolder.get(parent?.key) ?? top) rows.push({ document, parent, depth });
+  };
+  addRowsIn(undefined, 0);
+  return rows;
 }
 
 export function addFolder(catalogue: Document, title: string, parent?: OpId): OpId {

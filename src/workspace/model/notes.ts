@@ -17,6 +17,8 @@ import { counterMax } from '../../base/limits.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { IdRange } from '../../crdt/text/messages.ts';
 import type { Value } from '../../crdt/value.ts';
+import { NodeIndex } from '../../crdt/views/name-index.ts';
+import { perDocument } from '../../crdt/views/per-document.ts';
 import { changesBetween } from '../../replica/documents/changes-between.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { keyOf, textValue } from '../../base/values.ts';
@@ -32,6 +34,17 @@ const hashOf = (text: string): string => toHex(nobleCrypto.sha256(utf8(text)).su
 
 export const noteIdOf = (documentId: DocumentId, node: OpId): DocumentId =>
   (noteIdPrefix(documentId) + hashOf(keyOf(node))) as DocumentId;
+
+const noteIndexOf = perDocument(() => new NodeIndex((_, node) => [hashOf(keyOf(node))]));
+
+/** The node whose note this is, unless it is deleted. */
+export function nodeOfNote(document: Values['document'], tree: string, noteId: DocumentId): OpId | undefined {
+  const nodes = document.tree(tree);
+  const found = noteIndexOf(document)
+    .of(nodes.crdt)
+    .find(noteId.slice(noteIdPrefix(noteId).length));
+  return found.find(node => !nodes.isDeleted(node));
+}
 
 interface Copy extends IdRange {
   /** Equal for equal copies. */

@@ -7,6 +7,7 @@ import { isId, type DeviceId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
+import { isEqual } from '../../base/sharing.ts';
 import { cleanTitle } from '../../base/values.ts';
 
 /** A reference to a person, by one of their devices. */
@@ -67,7 +68,7 @@ export class Directory {
   }
 
   equals(other: Directory): boolean {
-    return JSON.stringify([...this.#listings]) === JSON.stringify([...other.#listings]);
+    return this === other || isEqual([...this.#listings], [...other.#listings]);
   }
 }
 

@@ -11,18 +11,23 @@
 import { isId, type DeviceId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
+import type { Tree } from '../../crdt/tree/tree.ts';
 import type { Value } from '../../crdt/value.ts';
+import { NodeIndex } from '../../crdt/views/name-index.ts';
+import { perDocument } from '../../crdt/views/per-document.ts';
+import { itemsOf, TreeView } from '../../crdt/views/tree-view.ts';
+import { isEqual, shared } from '../../base/sharing.ts';
 import {
   byTime,
   decodeSpan,
   encodeSpan,
   type Dated,
   type TimeSpan,
-  groupDuplicates,
+  identityOf,
 } from '../../base/time-span.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import { decodePerson, Directory, encodePerson, type PersonRef } from './people.ts';
-import { setMember, together, type Edit } from './edits.ts';
+import { nodeOf, setMember, together, type Edit } from './edits.ts';
 
 export const pollTree = 'answers';
 
@@ -63,68 +68,144 @@ export interface Ballot {
 
 const nodes = (document: Document) => document.tree(pollTree);
 export const ballotOf = (deviceId: string) => (document: Document) => document.map('ballots').orSet(deviceId);
-const chosenBy = (document: Document, deviceId: string): string[] =>
+export const chosenBy = (document: Document, deviceId: string): string[] =>
   ballotOf(deviceId)(document)
     .values()
     .filter(value => typeof value === 'string');
 
+/** An answer without its votes. */
+export type Option = Omit<Answer, 'voters' | 'count'>;
+
+function readNode(tree: Tree, id: OpId): Option {
+  const title = cleanTitle(tree.get(id, 'title'));
+  const when = decodeSpan(tree.get(id, 'when'), title);
+  return { id, key: keyOf(id), title, ...(when && { when }) };
+}
+
+const viewsOf = perDocument(() => ({
+  nodes: new TreeView<Option>(),
+  dates: new NodeIndex((tree, id) => {
+    const { when } =
+      tree.parentOf(id) === 'root' && tree.get(id, 'when') !== undefined ? readNode(tree, id) : {};
+    return when ? [identityOf(when)] : [];
+  }),
+  options: [] as readonly Option[],
+}));
+
 /** The same date, added by two people concurrently, is one answer: the first of its group. */
-function answerGroups(document: Document) {
-  const tree = nodes(document);
-  return groupDuplicates(
-    tree.children().map(id => {
-      const title = cleanTitle(tree.get(id, 'title'));
-      const when = decodeSpan(tree.get(id, 'when'), title);
-      return { id, key: keyOf(id), title, ...(when && { when }) };
-    }),
-  );
+function duplicateGroups(document: Document): (readonly [OpId, ...OpId[]])[] {
+  const tree = nodes(document).crdt;
+  const indexOf = (id: OpId): number => tree.spotOf(id)?.index ?? 0;
+  const groups = viewsOf(document).dates.of(tree).groups();
+  return groups.map(group => group.sort((a, b) => indexOf(a) - indexOf(b)) as [OpId, ...OpId[]]);
 }
 /** For the key of each hidden duplicate, that of the answer which shows. */
 export const duplicateKeys = (document: Document): ReadonlyMap<string, string> =>
   new Map(
-    answerGroups(document).flatMap(([first, ...duplicates]) =>
-      duplicates.map(({ key }) => [key, first.key] as const),
+    duplicateGroups(document).flatMap(([first, ...duplicates]) =>
+      duplicates.map(id => [keyOf(id), keyOf(first)] as const),
     ),
   );
 
-/** One for each device that has chosen something. */
-export function readBallots(document: Document, directory: Directory): Ballot[] {
+/** The answer that shows for a child of the root. */
+export function readOption(document: Document, id: OpId): Option {
+  const group = duplicateGroups(document).find(ids => ids.some(one => keyOf(one) === keyOf(id)));
+  const [first, ...duplicates] = group ?? [id];
+  return { ...readNode(nodes(document).crdt, first), ...(group && { duplicates }) };
+}
+
+/** The answers that show, in their order. Those that have not changed, and have no duplicates, are the same objects. */
+export function readOptions(document: Document): readonly Option[] {
+  const views = viewsOf(document);
+  const tree = nodes(document).crdt;
+  const top = views.nodes.update(tree, ({ id, item }) => shared(item, readNode(tree, id)));
+  if (top === undefined) return views.options;
+  let options = itemsOf(top);
+  const groups = new Map(
+    duplicateGroups(document).map(([first, ...duplicates]) => [keyOf(first), duplicates]),
+  );
+  if (groups.size > 0) {
+    const hidden = duplicateKeys(document);
+    options = options
+      .filter(({ key }) => !hidden.has(key))
+      .map(option =>
+        groups.has(option.key) ? { ...option, duplicates: groups.get(option.key) ?? [] } : option,
+      );
+  }
+  views.options = options.sort(byTime);
+  return views.options;
+}
+
+function isAnswer(tree: Tree, key: string): boolean {
+  const node = nodeOf(key);
+  return node !== undefined && tree.parentOf(node) === 'root' && keyOf(node) === key;
+}
+
+/** The person who has voted or replied with this device. */
+export function voterOf(document: Document, deviceId: DeviceId, directory: Directory): PersonRef {
+  const { name, colour } = decodePerson(document.map('names').get(deviceId));
+  return directory.resolve({ deviceId, name: name || 'Someone', colour });
+}
+
+/** One for each device that has chosen something. `storedBy`: the keys in a device's ballot that are of interest. */
+export function readBallots(
+  document: Document,
+  directory: Directory,
+  storedBy = (deviceId: DeviceId): readonly string[] => chosenBy(document, deviceId),
+): Ballot[] {
   const shown = duplicateKeys(document);
   return (document.map('ballots').keys().filter(isId) as DeviceId[]).flatMap(deviceId => {
-    const chosen = [...new Set(chosenBy(document, deviceId).map(key => shown.get(key) ?? key))];
-    const { name, colour } = decodePerson(document.map('names').get(deviceId));
-    const voter = directory.resolve({ deviceId, name: name || 'Someone', colour });
-    return chosen.length === 0 ? [] : [{ voter, chosen }];
+    const chosen = [...new Set(storedBy(deviceId).map(key => shown.get(key) ?? key))];
+    return chosen.length === 0 ? [] : [{ voter: voterOf(document, deviceId, directory), chosen }];
   });
 }
 
-export function readPoll(document: Document, directory = new Directory()): Poll {
-  const tree = nodes(document);
-  const several = document.root.get('several') === true;
-  const ids = tree.children();
-  const voters = new Map(ids.map((id): [string, PersonRef[]] => [keyOf(id), []]));
+export const readRules = ({ root }: Document): Pick<Poll, 'by' | 'several'> => ({
+  by: root.get('by') === 'tally' ? 'tally' : 'votes',
+  several: root.get('several') === true,
+});
+
+/** `voters`: by the key of each answer that has any. */
+export function readVotes(
+  document: Document,
+  directory: Directory,
+): Pick<Poll, 'voted' | 'undecided'> & { readonly voters: ReadonlyMap<string, readonly PersonRef[]> } {
+  const tree = nodes(document).crdt;
+  const { several } = readRules(document);
   const byPerson = new Map<DeviceId, Ballot>();
   for (const { voter, chosen } of readBallots(document, directory)) {
     const person = directory.personOf(voter.deviceId);
-    const all = new Set([...(byPerson.get(person)?.chosen ?? []), ...chosen.filter(key => voters.has(key))]);
+    const all = new Set([
+      ...(byPerson.get(person)?.chosen ?? []),
+      ...chosen.filter(key => isAnswer(tree, key)),
+    ]);
     if (all.size > 0) byPerson.set(person, { voter, chosen: [...all] });
   }
   const undecided = several ? [] : [...byPerson.values()].filter(({ chosen }) => chosen.length > 1);
+  const voters = new Map<string, PersonRef[]>();
   for (const { voter, chosen } of byPerson.values())
-    if (several || chosen.length === 1) for (const key of chosen) voters.get(key)?.push(voter);
+    if (several || chosen.length === 1)
+      for (const key of chosen) if (voters.get(key)?.push(voter) === undefined) voters.set(key, [voter]);
+  return { voters, voted: byPerson.size - undecided.length, undecided };
+}
+
+/** The count of an answer's tally. */
+export function countOf(document: Document, { key, duplicates = [] }: Option): number {
   const counts = document.map('counts');
-  const counted = new Set(counts.keys());
-  const answers = answerGroups(document).map(([first, ...duplicates]): Answer => ({
-    ...first,
-    ...(duplicates.length > 0 && { duplicates: duplicates.map(({ id }) => id) }),
-    voters: voters.get(first.key) ?? [],
-    count: [first, ...duplicates].reduce(
-      (sum, { key }) => sum + (counted.has(key) ? counts.counter(key).value : 0),
-      0,
-    ),
+  return [key, ...duplicates.map(keyOf)].reduce(
+    (sum, one) => sum + (counts.has(one) ? counts.counter(one).value : 0),
+    0,
+  );
+}
+
+export function readPoll(document: Document, directory = new Directory()): Poll {
+  const { voters, voted, undecided } = readVotes(document, directory);
+  const answers = readOptions(document).map((option): Answer => ({
+    voters: voters.get(option.key) ?? [],
+    count: countOf(document, option),
+    ...option,
   }));
-  const by = document.root.get('by') === 'tally' ? 'tally' : 'votes';
-  return { by, several, answers: answers.sort(byTime), voted: byPerson.size - undecided.length, undecided };
+  return { ...readRules(document), answers, voted, undecided };
 }
 
 export function beginPoll(document: Document, by: Poll['by'], answers: readonly string[]): void {
@@ -150,11 +231,14 @@ export type RuleChange = keyof typeof ruleChanges;
 
 /** No ballot and no count is touched. If there are any, the change is recorded. False if it is in force. */
 export function changeRules(document: Document, change: RuleChange, by: PersonRef): boolean {
-  const { by: counting, several, voted, undecided, answers } = readPoll(document);
+  const { by: counting, several } = readRules(document);
   if (change === counting || change === (several ? 'several' : 'single')) return false;
+  const { voted, undecided } = readVotes(document, new Directory());
+  const isCounted = (): boolean =>
+    document.map('counts').present && readOptions(document).some(option => countOf(document, option) !== 0);
   if (change === 'tally' || change === 'votes') document.root.set('by', change);
   else setSeveral(document, change === 'several');
-  if (voted + undecided.length > 0 || answers.some(answer => answer.count !== 0))
+  if (voted + undecided.length > 0 || isCounted())
     document.list('rule-changes').push([change, encodePerson(by)]);
   return true;
 }
@@ -188,7 +272,7 @@ export const vote =
   (voter: PersonRef, answer: string, directory = new Directory()): Edit =>
   document => {
     const several = document.root.get('several') === true;
-    const live = new Set(nodes(document).children().map(keyOf));
+    const tree = nodes(document).crdt;
     const shown = duplicateKeys(document);
     const held = directory
       .devicesOf(voter.deviceId)
@@ -196,10 +280,10 @@ export const vote =
         chosenBy(document, device).map(stored => ({ device, stored, key: shown.get(stored) ?? stored })),
       );
     const has = held.some(({ key }) => key === answer);
-    const takesBack = has && (several || held.every(({ key }) => key === answer || !live.has(key)));
+    const takesBack = has && (several || held.every(({ key }) => key === answer || !isAnswer(tree, key)));
     const removed = held.filter(({ key }) => (takesBack ? key === answer : !several && key !== answer));
     const name: Value = [voter.name, voter.colour];
-    if (JSON.stringify(document.map('names').get(voter.deviceId)) !== JSON.stringify(name))
+    if (!isEqual(document.map('names').get(voter.deviceId), name))
       document.map('names').set(voter.deviceId, name);
     return together([
       ...removed.map(({ device, stored }) => setMember(ballotOf(device), stored, false)),

@@ -35,15 +35,14 @@ export function readSheet(
       ...one,
       by: deleterOf(document.tree(sheetTree), one.id, directory) || one.by,
     })),
-    requests: requests.map(request => {
-      const { name, colour } = directory.resolve({
-        deviceId: request.deviceId,
-        name: request.who,
-        colour: request.colour,
-      });
-      return { ...request, who: name, colour };
-    }),
+    requests: requests.map(request => withPresentName(request, directory)),
   };
+}
+
+export function withPresentName(request: BookingRequest, directory: Directory): BookingRequest {
+  const { deviceId, who } = request;
+  const { name, colour } = directory.resolve({ deviceId, name: who, colour: request.colour });
+  return { ...request, who: name, colour };
 }
 
 /** Those whose request is confirmed, held or still undecided. */
@@ -74,10 +73,11 @@ export function isOpen(
 export function resourcesUsed(
   { documents, removed }: Catalogue,
   session: { valuesOf(documentId: DocumentId): Values },
+  countIn = resourcesIn,
 ): number {
   return [...documents, ...removed]
     .filter(({ kind }) => kind === 'bookings')
-    .reduce((sum, { documentId }) => sum + resourcesIn(session.valuesOf(documentId).document), 0);
+    .reduce((sum, { documentId }) => sum + countIn(session.valuesOf(documentId).document), 0);
 }
 
 /** Those who are still in line, with their present names. */

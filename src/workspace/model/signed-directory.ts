@@ -39,7 +39,8 @@ export class SignedDirectory {
     const { replica } = this.#runtime;
     const { names } = this.#names;
     const listings = new Map<DeviceId, Listing>();
-    for (const deviceId of [replica.deviceId, ...replica.status().devices.map(device => device.deviceId)]) {
+    const others = replica.inspect(({ devices }) => devices.others);
+    for (const deviceId of [replica.deviceId, ...others.map(device => device.deviceId)]) {
       const devices = this.#persons.devicesOf(deviceId);
       const name = devices.map(device => names.get(device)?.name).find(Boolean);
       listings.set(deviceId, { devices, name, colour: undefined });

@@ -33,7 +33,7 @@ export { items } from './items.ts';
 
 function boardOf(session: ContentSession, documentId: DocumentId): Board {
   const [{ document }, context] = [session.valuesOf(documentId), contextOf(session, documentId)];
-  return withComments(document, readBoard(document, undefined, context), context.directory);
+  return withComments(document, readBoard(document, context), context.directory);
 }
 
 export function begin(values: ValuesSession): void {

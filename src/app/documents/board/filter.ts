@@ -42,12 +42,12 @@ export class CardFilter {
 
   /** Nothing until a card has a person or a tag. */
   bar({ columns }: Board, directory: Directory): TemplateResult | typeof nothing {
-    const cards = columns.flatMap(column =>
-      column.cards.filter(card => card.people.length + card.tags.length > 0),
-    );
+    const isMarked = ({ people, tags }: Card): boolean => people.length + tags.length > 0;
     const [person, tag] = [this.#person, this.#tag];
-    if (cards.length === 0 && person === undefined && tag === undefined) return nothing;
+    if (person === undefined && tag === undefined && !columns.some(({ cards }) => cards.some(isMarked)))
+      return nothing;
     const items = () => {
+      const cards = columns.flatMap(column => column.cards.filter(isMarked));
       const idOf = ({ deviceId, name }: StoredPerson) => (deviceId ? directory.personOf(deviceId) : name);
       const people = new Map(cards.flatMap(card => card.people.map(one => [idOf(one), one] as const)));
       const tags = [...new Set(cards.flatMap(card => card.tags))].sort((a, b) => a.localeCompare(b));

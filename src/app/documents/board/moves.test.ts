@@ -25,7 +25,7 @@ import { moveToBoard } from './move-to-board.ts';
 
 const boards = ['a', 'b', 'c'].map(digit => digit.repeat(32) as DocumentId);
 const boardOf = (session: ContentSession, id: DocumentId) =>
-  readBoard(session.valuesOf(id).document, undefined, contextOf(session, id));
+  readBoard(session.valuesOf(id).document, contextOf(session, id));
 const cardsOf = (session: ContentSession) =>
   boards.flatMap(documentId =>
     boardOf(session, documentId).columns.flatMap(({ cards }) => cards.map(card => ({ ...card, documentId }))),

@@ -31,16 +31,16 @@ import {
   addColumn,
   moveCard,
   moveColumn,
-  readBoard,
   type Board,
   type Card,
   type Column,
 } from '../../../workspace/model/board.ts';
+import { BoardView, modelShape } from '../../../workspace/model/board-view.ts';
 import { Carrying } from './carrying.ts';
 import { dropIndex } from './drop-index.ts';
 import { CardFilter, indexAmongAll } from './filter.ts';
 import { archivedOf, factsOf, withoutMarks } from './card-face.ts';
-import { cardDraftId, contextOf, items } from './items.ts';
+import { cardDraftId, items } from './items.ts';
 import { strings } from './strings.ts';
 import { styles } from './ws-board.styles.ts';
 import type { WsCard } from './ws-card.ts';
@@ -61,6 +61,7 @@ export class WsBoard extends DocumentScreen {
   /** Where a dragged card would go. */
   @state() private drop: { readonly column: string; readonly index: number } | undefined;
   @query('ws-card') private cardDialog!: WsCard;
+  #view: BoardView<Card, Column> | undefined;
   #all: Board = { columns: [] };
   /** The cards that are shown. */
   #board = this.#all;
@@ -84,8 +85,12 @@ export class WsBoard extends DocumentScreen {
   });
   readonly #notes = new Following<SpaceSession>(this, session => {
     let timer: number | undefined;
+    // No changes were reported meanwhile.
+    this.#view = undefined;
+    this.#stale = true;
     return session.subscribeDocuments(textId => {
       if (!isNoteOf(textId, this.documentId)) return;
+      this.#view?.textsChanged([textId]);
       timer ??= window.setTimeout(() => {
         timer = undefined;
         this.#stale = true;
@@ -114,13 +119,8 @@ export class WsBoard extends DocumentScreen {
     super.willUpdate(changed);
     this.#notes.follow(this.session);
     const { directory } = this.viewer;
-    // Dragging one card over another must not read a thousand cards again.
-    if (this.#stale || directory !== this.#directory)
-      this.#all = readBoard(
-        this.editing.values.document,
-        this.#all,
-        contextOf(this.session, this.documentId, directory),
-      );
+    this.#view ??= new BoardView(this.session, this.documentId, modelShape);
+    if (this.#stale || directory !== this.#directory) this.#all = { columns: this.#view.read(directory) };
     this.#board = this.#filter.apply(this.#all, directory);
     this.#directory = directory;
     this.#stale = false;

@@ -5,6 +5,7 @@ import { readBookings } from '../../services/bookings/booking-sheet.ts';
 import { isPromoted } from '../../services/bookings/waiting-list.ts';
 import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
 import type { Value } from '../../crdt/value.ts';
+import { perDocument } from '../../crdt/views/per-document.ts';
 import { mentionsOf } from '../../ui/mentions.ts';
 import { keyOf } from '../../base/values.ts';
 import { isPast } from '../../workspace/model/sheet.ts';
@@ -15,7 +16,7 @@ import { cardCommentsMap, decodeCardComment, readComments } from '../../workspac
 import type { CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { isLive, nodeOf } from '../../workspace/model/edits.ts';
 import { isNoteOf } from '../../workspace/model/note-ids.ts';
-import { noteIdOf } from '../../workspace/model/notes.ts';
+import { nodeOfNote, noteIdOf } from '../../workspace/model/notes.ts';
 import { decodePerson, type Directory } from '../../workspace/model/people.ts';
 import { directoryOf } from '../people/directory.ts';
 import type { DocumentsSession, ContentSession } from '../session/space-session.ts';
@@ -90,6 +91,14 @@ export class Finder {
   readonly #session: ContentSession;
   readonly #reader: { readonly deviceId: DeviceId; readonly name: string };
   #listed: Directory | undefined;
+  /** A finder holds for one moment, so each document is read once, however many of its edits are new. */
+  readonly #resultOf = perDocument(document => {
+    const result = readResult(document, this.#directory);
+    return { ...result, byKey: new Map(result.answers.map(answer => [answer.key, answer])) };
+  });
+  readonly #threadsOf = perDocument(
+    document => new Map(readThreads(document).map(thread => [thread.id, thread])),
+  );
 
   /** `reader`: for whom things are news. */
   constructor(
@@ -125,7 +134,7 @@ export class Finder {
           : [];
       }
       if (map === 'closed' || map === 'winner' || map === 'counted') {
-        const { closedBy, winner } = readResult(this.#session.valuesOf(documentId).document, this.#directory);
+        const { closedBy, winner } = this.#resultOf(this.#session.valuesOf(documentId).document);
         const id = `${documentId} closed ${winner?.key ?? ''}`;
         return closedBy === undefined
           ? []
@@ -146,8 +155,7 @@ export class Finder {
       const values = op.values as readonly Value[];
       if (map === cardCommentsMap) return values.flatMap(value => this.#cardComment(value, found));
       if (map !== 'comments' || last !== 'words') return [];
-      const { comments = [] } =
-        readThreads(this.#session.valuesOf(documentId).document).find(({ id }) => id === key) ?? {};
+      const { comments = [] } = this.#threadsOf(this.#session.valuesOf(documentId).document).get(key) ?? {};
       const comment = comments.find(one => one.key === keyOf(op.id));
       const isInvolved = comments.some(({ author }) => this.isOwn(this.#session.replica.deviceOf(author)));
       return comment ? [{ ...found, id: comment.key, ...this.#commentEntry(comment.text, isInvolved) }] : [];
@@ -158,11 +166,8 @@ export class Finder {
   #newDate(op: TreeOp, found: Omit<NewsEntry, 'id' | 'type' | 'text'>): NewsEntry[] {
     if (op.type !== 'set' || op.key !== 'when') return [];
     const key = keyOf(op.node);
-    const { answers, people } = readResult(
-      this.#session.valuesOf(found.documentId).document,
-      this.#directory,
-    );
-    const answer = answers.find(one => one.key === key);
+    const { byKey, people } = this.#resultOf(this.#session.valuesOf(found.documentId).document);
+    const answer = byKey.get(key);
     const isAsked = people.some(({ deviceId, replies }) => this.isOwn(deviceId) && !replies.has(key));
     return answer && isAsked ? [{ ...found, key, id: key, type: 'date', text: shownTitle(answer) }] : [];
   }
@@ -223,7 +228,9 @@ export class Finder {
     const { documentId, key } = located(this.#session, entry);
     const { document } = this.#session.valuesOf(documentId);
     if (!document.root.has(boardTree))
-      return !readThreads(document).some(({ comments }) => comments.some(one => one.key === entry.id));
+      return ![...this.#threadsOf(document).values()].some(({ comments }) =>
+        comments.some(one => one.key === entry.id),
+      );
     const id = nodeOf(key);
     if (id === undefined || !isLive(document.tree(boardTree), id)) return true;
     // A mention in the card's note has the id of a character instead.
@@ -281,9 +288,8 @@ export class Finder {
         const mention = { id: keyOf(id), type: 'mention', by, wallMs, text: line } as const;
         const board = documents.find(({ documentId }) => isNoteOf(textId, documentId))?.documentId;
         if (board === undefined) return [{ ...mention, documentId: textId, key: '', at }];
-        const cards = [...this.#session.valuesOf(board).document.tree(boardTree).walk()];
-        const card = cards.find(one => noteIdOf(board, one.id) === textId);
-        return card ? [{ ...mention, documentId: board, key: keyOf(card.id) }] : [];
+        const card = nodeOfNote(this.#session.valuesOf(board).document, boardTree, textId);
+        return card ? [{ ...mention, documentId: board, key: keyOf(card) }] : [];
       });
   }
 

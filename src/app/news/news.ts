@@ -49,11 +49,11 @@ export function newsOf(session: SpaceSession): News {
 }
 
 /** A change of a card says nothing more than a later change does, or an assignment that is still unseen. */
-const isCovered = ({ type, key }: NewsEntry, at: number, entries: readonly NewsEntry[]): boolean =>
-  type === 'changed' &&
-  entries.some(
-    (other, n) => other.key === key && (other.type === 'assigned' || (other.type === type && n > at)),
-  );
+function coveredIn(entries: readonly NewsEntry[]): (entry: NewsEntry) => boolean {
+  const assigned = new Set(entries.filter(({ type }) => type === 'assigned').map(({ key }) => key));
+  const latest = new Map(entries.filter(({ type }) => type === 'changed').map(entry => [entry.key, entry]));
+  return entry => entry.type === 'changed' && (assigned.has(entry.key) || latest.get(entry.key) !== entry);
+}
 
 /** Guests' requests count separately, so that a busy sheet pushes out no mention. */
 function latestOf(entries: readonly NewsEntry[]): NewsEntry[] {
@@ -232,10 +232,10 @@ export class News {
       ...(mentions.get(entry.id) ?? entry),
       wallMs: entry.wallMs,
     });
-    const entries = [...this.entries.map(withPresentLine), ...fresh]
-      .filter((entry, at, every) =>
-        entry.type === 'notice' ? isAmong(entry, notices) : !isCovered(entry, at, every),
-      )
+    const every = [...this.entries.map(withPresentLine), ...fresh];
+    const isCovered = coveredIn(every);
+    const entries = every
+      .filter(entry => (entry.type === 'notice' ? isAmong(entry, notices) : !isCovered(entry)))
       .filter(entry => !finder.isDeleted(entry))
       // Its answers may all have been removed.
       .filter(entry =>

@@ -14,7 +14,7 @@ interface Subject {
   readonly subject: string;
   readonly measure: string;
   readonly library: string;
-  readonly unit: 'ms' | 'bytes' | 'times real time' | '1/s' | 'rounds' | 'count' | 'percent';
+  readonly unit: 'ms' | 'µs' | 'bytes' | 'times real time' | '1/s' | 'rounds' | 'count' | 'percent';
 }
 
 /** Median, minimum and maximum over the runs that were right. */
@@ -201,6 +201,7 @@ function table({ suite, rows, targets, ratios = [] }: Report): string {
 
 function shown(value: number, unit: Subject['unit']): string {
   if (unit === 'ms') return `${value.toFixed(2)} ms`;
+  if (unit === 'µs') return `${value.toFixed(1)} µs`;
   if (unit === 'percent') return `${value.toFixed(1)}%`;
   const maximumFractionDigits = value < 100 ? 1 : 0;
   return unit === 'bytes' ? `${value.toLocaleString('en', { maximumFractionDigits })} B` : value.toFixed(1);

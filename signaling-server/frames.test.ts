@@ -2,6 +2,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { signalBytesMax } from '../src/base/limits.ts';
 import { TokenBucket } from '../src/base/token-buckets.ts';
+import { joinOf } from '../src/net/join.ts';
 import { encodeClientMessage, type ServerMessage } from '../src/net/signaling.ts';
 import { FrameBuckets } from './limits/frame-buckets.ts';
 import { alice, bob, carol, Harness, topic, type Client } from './harness.ts';
@@ -33,10 +34,14 @@ test('a frame reaches one peer of the same room, and nobody before `join`', asyn
   expect(server.metrics.toJSON()).toMatchObject({ frames: 1, 'framesDropped: nobody there': 1 });
 });
 
-test('with the relay switched off a frame is refused, and signals pass', async () => {
+test('with the relay switched off the server says so at once, refuses every frame, and passes signals', async () => {
   const server = await harness.started({ withoutRelay: true });
-  const [from, to] = [await harness.joined(server, alice), await harness.joined(server, bob)];
-  expect(await sent(from, bob, 1)).toEqual(['relay-off']);
+  const [from, to] = [await harness.connected(server), await harness.connected(server)];
+  from.socket.send(joinOf(topic, alice));
+  expect(kinds(await from.drain())).toEqual(['relay-off', 'welcome']);
+  to.socket.send(joinOf(topic, bob));
+  await to.drain();
+  expect(await sent(from, bob, 20)).toEqual(Array(20).fill('relay-off'));
   from.socket.send(encodeClientMessage({ type: 'signal', to: bob, body: 'offer' }));
   expect(await to.next()).toEqual({ type: 'signal', from: alice, body: 'offer' });
 });
@@ -70,22 +75,21 @@ test.each([
 });
 
 test(
-  'a gigabyte is refused within its first fiftieth, and the sender is told why',
+  'of 50 MB less than 20 pass, the sender is told why, and its signals go on',
   { tags: 'rest' },
   async () => {
     // No refill, so that the figure does not depend on how fast this machine is.
     const server = await harness.started({ limits: { frameBytesPerSecond: 1 } });
     const [from, to] = [await harness.joined(server, alice), await harness.joined(server, bob)];
     const text = frame(bob, 'x'.repeat(signalBytesMax));
-    for (let bytes = 0; bytes < 1e9 && from.socket.readyState === from.socket.OPEN; bytes += text.length)
+    for (let bytes = 0; bytes < 1e9 / 20; bytes += text.length)
       await new Promise(resolve => {
         from.socket.send(text, () => setImmediate(resolve));
       });
-    expect(await from.closed).toBe(1008);
-    const heard = [await from.next()];
-    while (heard.at(-1)?.type !== 'refused') heard.push(await from.next());
+    from.socket.send(encodeClientMessage({ type: 'signal', to: bob, body: 'offer' }));
+    const heard = await from.drain();
     expect([...new Set(kinds(heard))]).toEqual(['joined', 'pause', 'relay-full']);
     expect(server.metrics.get('frameBytes')).toBeLessThan(1e9 / 50);
-    expect(kinds(await to.drain()).at(-1)).toBe('left');
+    expect(kinds(await to.drain()).at(-1)).toBe('signal');
   },
 );

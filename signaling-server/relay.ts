@@ -39,8 +39,8 @@ const messageBytesMin = 1024;
 const closeNormal = 1000;
 const closePolicy = 1008;
 
-/** Refusals after which the socket stays open. */
-type Fault = 'malformed' | 'not-joined' | 'too-fast' | 'relay-off' | 'relay-full';
+/** Refusals after which the socket stays open, unless they repeat. */
+type Fault = 'malformed' | 'not-joined' | 'too-fast';
 
 const limitReasons = new Set<RefusedReason>(['server-full', 'room-full', 'too-fast']);
 
@@ -243,7 +243,7 @@ export class RelaySocket implements Member {
   }
 
   #obey(message: ClientMessage, bytes: number): void {
-    const { rooms, metrics } = this.#settings;
+    const { rooms, frames, metrics } = this.#settings;
     switch (message.type) {
       case 'join': {
         if (this.#occupant !== undefined) {
@@ -251,6 +251,7 @@ export class RelaySocket implements Member {
           return;
         }
         this.#sendIce();
+        if (frames === undefined) this.send({ type: 'refused', reason: 'relay-off' });
         const joined = rooms.join(message.topic, message.peer, this);
         if (!joined.ok) {
           this.refuse(joined.reason);
@@ -277,11 +278,13 @@ export class RelaySocket implements Member {
     }
   }
 
+  /** A refused frame is no fault of its sender, who cannot know what others take from a bucket. */
   #relayFrame(to: string, body: string, bytes: number): void {
     const { rooms, frames, metrics, nowMs } = this.#settings;
     const occupant = this.#occupant;
     if (frames === undefined || occupant === undefined) {
-      this.#fault(frames === undefined ? 'relay-off' : 'not-joined');
+      if (occupant === undefined) this.#fault('not-joined');
+      else this.#sendRefusal('relay-off');
       return;
     }
     const own = (this.#frameBytes ??= new TokenBucket());
@@ -292,7 +295,7 @@ export class RelaySocket implements Member {
     );
     if (verdict.type === 'drop') {
       metrics.add('framesDropped', verdict.bucket);
-      this.#fault('relay-full', verdict.waitMs);
+      this.#sendRefusal('relay-full', patience(verdict.waitMs));
       return;
     }
     if (rooms.relay(occupant, to, body, 'frame')) {

@@ -57,6 +57,7 @@ export type Input =
   | { readonly type: 'link-up'; readonly linkId: LinkId; readonly replicaId?: ReplicaId }
   | { readonly type: 'link-down'; readonly linkId: LinkId; readonly reason: string }
   | { readonly type: 'message'; readonly linkId: LinkId; readonly lane: Lane; readonly bytes: Uint8Array }
+  | { readonly type: 'rerouted'; readonly linkId: LinkId }
   /** Part of a long message has come on this link. */
   | { readonly type: 'alive'; readonly linkId: LinkId }
   | { readonly type: 'signaling'; readonly state: SignalingState }

@@ -68,6 +68,9 @@ export function handleInput(wiring: Wiring, view: ReplicaView, input: Input): vo
     case 'link-down':
       wiring.linkDown(input.linkId, input.reason);
       break;
+    case 'rerouted':
+      output.emit({ type: 'status-changed' });
+      break;
     case 'message':
       peerNetwork?.exchange.message(input.linkId, input.bytes);
       break;

@@ -189,10 +189,15 @@ export class Lone {
   receiveBytes(linkId: LinkId, bytes: Uint8Array): void {
     this.step({ type: 'message', linkId, lane: 'data', bytes });
   }
-  /** A link comes up and its peer sends its hello. */
+  /** A link comes up and its peer sends its hello. It has nothing for the request in our greeting, which is forgotten. */
   attachNetwork(linkId: LinkId, replicaId: ReplicaId): void {
     this.step({ type: 'link-up', linkId });
-    this.receive(linkId, { type: 'hello', replicaId, heard: true });
+    this.receive(linkId, { type: 'hello', replicaId, heard: true, greets: true });
+    const asked = this.sent.findLastIndex(sent => sent.linkId === linkId && sent.message.type === 'request');
+    if (asked >= 0) {
+      this.sent.splice(asked, 1);
+      this.receive(linkId, { type: 'end', more: false });
+    }
     this.neighbour(linkId);
   }
   /** A peer that has met us asks to be a neighbour, and becomes one. */

@@ -7,12 +7,12 @@ import { runPlan } from './sync/run.ts';
 import { scenarioOf } from './sync/scenarios.ts';
 
 export const goldenRuns: readonly (readonly [scenario: string, seed: string, hash: string])[] = [
-  ['sync', '1', 'b0334856678324a3'],
-  ['sync', '4', '469b3b8a724cd27f'],
-  ['sync', '9', '9d7fdb88435a5ae2'],
-  ['the-network-is-reliable', '0', 'a928d2936566cf69'],
-  ['crash-recovery', '0', 'd496566345460720'],
-  ['byzantine-oversized', '0', 'cb19bdf87db5276e'],
+  ['sync', '1', '9422fe486e5e3a65'],
+  ['sync', '4', '3245f223aae50169'],
+  ['sync', '9', '2eaa3019ada0d4dd'],
+  ['the-network-is-reliable', '0', '1ab48ad092f0f770'],
+  ['crash-recovery', '0', '05cddf61fc894e25'],
+  ['byzantine-oversized', '0', 'ff9b10283c987bfa'],
 ];
 const minutes = 0.5;
 

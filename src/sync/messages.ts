@@ -43,6 +43,10 @@ export type SyncMessage =
       readonly type: 'hello';
       readonly replicaId: ReplicaId;
       readonly heard: boolean;
+      /** The sender's greeting follows: its records, its clock and its presence. */
+      readonly greets?: true;
+      /** The other side's greeting was lost, and should come again. */
+      readonly missed?: true;
       /** Shows that the sender has the writers' secret, where readers have another (READER2). */
       readonly proof?: Uint8Array | undefined;
     }
@@ -134,7 +138,10 @@ export function encodeSyncMessage(message: SyncMessage): Uint8Array<ArrayBuffer>
   const writer = new Writer().byte(codes[message.type]);
   switch (message.type) {
     case 'hello':
-      writer.id(message.replicaId).byte(Number(message.heard) + (message.proof ? 2 : 0));
+      writer.id(message.replicaId);
+      writer.byte(
+        Number(message.heard) + (message.proof ? 2 : 0) + (message.greets ? 4 : 0) + (message.missed ? 8 : 0),
+      );
       if (message.proof) writer.bytes(message.proof);
       break;
     case 'clock':
@@ -206,9 +213,11 @@ function readMessage(reader: Reader): SyncMessage {
   switch (reader.byte()) {
     case codes.hello: {
       const replicaId = reader.id(idBytes) as ReplicaId;
-      const flags = readFlags(reader, 3);
+      const flags = readFlags(reader, 15);
+      const greets = (flags & 4) !== 0 && { greets: true as const };
+      const missed = (flags & 8) !== 0 && { missed: true as const };
       const proof = (flags & 2) !== 0 && { proof: reader.bytes(helloProofBytes) };
-      return { type: 'hello', replicaId, heard: (flags & 1) !== 0, ...proof };
+      return { type: 'hello', replicaId, heard: (flags & 1) !== 0, ...greets, ...missed, ...proof };
     }
     case codes.clock: {
       const flags = readFlags(reader, 3);

@@ -196,5 +196,5 @@ export const story: Story = {
         writings.find(({ device }) => device === bo)?.vector.join() === '1,2,0',
     },
   ],
-  hash: '3c57059483788c60',
+  hash: '9fe87fe818adb943',
 };

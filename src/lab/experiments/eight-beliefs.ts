@@ -185,5 +185,5 @@ export const story: Story = {
     },
     { words: 'the verdict holds', isSo: ({ verdicts }) => verdicts.every(({ holds }) => holds) },
   ],
-  hash: '6695d7c44d1f0101',
+  hash: 'e9daa449a37acb8b',
 };

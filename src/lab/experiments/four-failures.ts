@@ -161,7 +161,7 @@ export const story: Story = {
         (recording.verdicts.at(-1)?.atMs ?? 0) > liesMs,
     },
   ],
-  hash: 'e92c2e19894809f3',
+  hash: '8111efe3e271311a',
 };
 
 const confirmedOn = ({ bookings }: Recording, day: string): readonly number[] => [

@@ -160,7 +160,7 @@ export const story: Story = {
     },
     { words: 'the verdict holds', isSo: ({ verdicts }) => verdicts.every(({ holds }) => holds) },
   ],
-  hash: '4324a19bbba3fbf8',
+  hash: 'a55fa6c5e7bd234a',
 };
 
 function bothHoldAt(ms: number): (recording: Recording) => boolean {

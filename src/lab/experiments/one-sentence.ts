@@ -171,5 +171,5 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.holds === false,
     },
   ],
-  hash: '4f6d1f00dba6b5d0',
+  hash: '923b03eb867efacf',
 };

@@ -137,7 +137,7 @@ test('every device that has applied a booking shows its owner', { tags: 'slow' }
 });
 
 test('a pre-vote is shown as one, in the old term', { tags: 'rest' }, () => {
-  const { knowledge } = playStory('leader-goes-home', { rules: { voters: [0, 1, 2] }, seed: 'home 2' });
+  const { knowledge } = playStory('leader-goes-home', { rules: { voters: [0, 1, 2] }, seed: 'home 17' });
   const roles = knowledge
     .filter(({ device, atMs }) => device === 1 && atMs > 5000)
     .map(({ role, term }) => `${role} ${term}`);

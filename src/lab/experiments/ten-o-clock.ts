@@ -82,7 +82,7 @@ export const story: Story = {
       'This is **consensus by majority quorum**. Bookings are **linearizable**: they behave as if there were one copy. In the terms of **CAP**, the minority gives up availability.',
     paper: 'Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014.',
     differs:
-      'This is the app’s own Raft. It adds a pre-vote before each election, and a leader that hears no majority steps down. A space has one voter or three; here all five vote.',
+      'This is the app’s own Raft. It adds a pre-vote before each election, and a leader that hears no majority steps down.',
     usedIn: 'Booking sheets: a slot is confirmed only by the space’s Raft group.',
     source: 'src/consensus/raft/raft.ts',
   },
@@ -134,7 +134,7 @@ export const story: Story = {
   view: majorities,
   experiment: {
     version: 1,
-    seed: 'ten 19',
+    seed: 'ten 89',
     devices: ['Ana', 'Bo', 'Cleo', 'Dov', 'Eli'],
     rules: { voters: [ana, bo, cleo, dov, eli] },
     text: '',
@@ -161,11 +161,8 @@ export const story: Story = {
       isSo: isEver({ device: ana, kind: 'leads', untilMs: 6000 }),
     },
     {
-      words: 'one of Cleo’s side leads within five seconds after',
-      isSo: recording =>
-        [cleo, dov, eli].some(device =>
-          isEver({ device, kind: 'leads', fromMs: 6000, untilMs: 11_000 })(recording),
-        ),
+      words: 'Eli leads within five seconds after',
+      isSo: isEver({ device: eli, kind: 'leads', fromMs: 6000, untilMs: 11_000 }),
     },
     { words: 'Cleo has the boat', isSo: endsShowing(cleo, 'confirmed') },
     { words: 'Ana is never told that she has it', isSo: neverShows(ana, 'confirmed') },
@@ -175,5 +172,5 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: 'c4ee9d3f54bb48f9',
+  hash: '52c21dc7651800cc',
 };

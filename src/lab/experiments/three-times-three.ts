@@ -72,7 +72,7 @@ export const story: Story = {
     paper:
       'Gilbert and Lynch, *Brewer’s Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services*, 2002.',
     differs:
-      'The theorem is about any read/write register. This run is the app’s Raft, with nine voters where a space has one or three.',
+      'The theorem is about any read/write register. This run is the app’s Raft, with nine voters where a space has one, three or five.',
     usedIn: 'Both choices. Bookings stay consistent and wait. Pages stay available and merge later.',
     source: 'src/replica/raft-group/raft-group.ts',
   },
@@ -129,7 +129,7 @@ export const story: Story = {
   view: majorities,
   experiment: {
     version: 1,
-    seed: 'three 3',
+    seed: 'three 2',
     devices: ['Ana', 'Bo', 'Cleo', 'Dov', 'Eli', 'Fay', 'Gus', 'Hal', 'Ida'],
     rules: { voters: [ana, bo, cleo, dov, eli, fay, gus, hal, ida] },
     text: '',
@@ -178,7 +178,7 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: '42067be6a7c59d71',
+  hash: 'cca8c72b6138f3f7',
 };
 
 function hasNoOwnerBefore(ms: number): (recording: Recording) => boolean {

@@ -95,10 +95,8 @@ test('of two who book one place, one gets it, and the other is told who', { tags
   const last = bookings
     .filter(({ untilMs }) => untilMs === endsMs)
     .map(({ device, words }) => [device, words]);
-  expect(last.sort()).toEqual([
-    [1, 'Confirmed'],
-    [2, 'Taken by Bo'],
-  ]);
+  // Whose request reaches the leader first depends on who leads.
+  expect(['1,Confirmed,2,Taken by Bo', '1,Taken by Cleo,2,Confirmed']).toContain(last.sort().join());
 });
 
 test(

@@ -131,7 +131,8 @@ export class Acknowledgements {
     }
     const { heads } = this.#context;
     const count = this.#count + (log.floor?.size ?? 0);
-    const yours = (link.peer && this.#clock.get(link.peer)) ?? 0;
+    const peer = link.peer ?? link.proven;
+    const yours = (peer && this.#clock.get(peer)) ?? 0;
     const told = heads.size > headsSentMax || this.#clock !== durable ? [] : [...heads];
     send(link, lane, { type: 'heads', asks, count, yours, root, heads: told });
   }

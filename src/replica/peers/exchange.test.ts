@@ -24,7 +24,7 @@ describe('links', () => {
   test('[SYNC15] hello is the first message and is repeated until it is answered', () => {
     const lone = new Lone();
     lone.step({ type: 'link-up', linkId: 'link' });
-    expect(lone.sent.map(({ message }) => message.type)).toEqual(['hello']);
+    expect(lone.sent.map(({ message }) => message.type)).toEqual(['hello', 'clock', 'presence', 'request']);
     lone.pass(1800);
     expect(lone.sentOf('hello').map(({ heard }) => heard)).toEqual([false, false, false, false]);
     lone.receive('link', { type: 'hello', replicaId: other('b'), heard: false });
@@ -32,6 +32,18 @@ describe('links', () => {
     const said = lone.sentOf('hello').length;
     lone.pass(2000);
     expect(lone.sentOf('hello').length).toBe(said);
+  });
+
+  test('[SYNC15] a greeting that was lost comes again, and one that came does not', () => {
+    const lone = new Lone();
+    const hello = { type: 'hello', replicaId: other('b'), heard: true } as const;
+    lone.step({ type: 'link-up', linkId: 'link' });
+    lone.receive('link', hello);
+    expect(lone.sentOf('hello').at(-1)).toMatchObject({ heard: true, missed: true });
+    lone.receive('link', { ...hello, greets: true }, hello);
+    expect(lone.sentOf('clock').length).toBe(1);
+    lone.receive('link', { ...hello, missed: true });
+    expect([lone.sentOf('hello').at(-1)?.greets, lone.sentOf('clock').length]).toEqual([true, 2]);
   });
 
   test('[SYNC15] what comes before hello is counted and not taken', () => {
@@ -145,6 +157,69 @@ describe('links', () => {
 });
 
 describe('asking', () => {
+  function greeted(lone: Lone, linkId: string, author: Author, clock = author.clock()): void {
+    lone.receive(linkId, { type: 'hello', replicaId: author.replicaId, heard: false, greets: true });
+    lone.clockOf(linkId, clock);
+  }
+
+  test.each([
+    ['a word', 'word', 1],
+    ['a long paste', 'x'.repeat(40_000), 0],
+  ])('[SYNC134] %s that a known peer lacks goes to it once', (_, insert, inGreeting) => {
+    const { lone, author } = acquainted();
+    const acknowledged = new Map(lone.replica.durableClock);
+    lone.clockOf('link', acknowledged);
+    lone.step({ type: 'link-down', linkId: 'link', reason: 'silent' });
+    lone.edit([{ from: 0, to: 0, insert }]);
+    lone.pass(1000);
+    lone.step({ type: 'link-up', linkId: 'again', replicaId: author.replicaId });
+    const sent = () => lone.sentOf('batches', 'again').flatMap(({ batches }) => batches).length;
+    expect(sent()).toBe(inGreeting);
+    greeted(lone, 'again', author, acknowledged);
+    lone.receive('again', { type: 'request', goesOn: false, clock: acknowledged });
+    expect(sent()).toBe(1);
+  });
+
+  test('[SYNC133] of seven links that come up, only the first is asked, also while its answer is verified', () => {
+    const lone = new Lone();
+    const author = new Author(5);
+    const history = [author.certificate(), author.write('once')];
+    const meet = (number: number): void => {
+      lone.step({ type: 'link-up', linkId: `link ${number}` });
+      greeted(lone, `link ${number}`, new Author(10 + number), author.clock());
+    };
+    for (const number of [1, 2, 3]) meet(number);
+    lone.holdsSignatures = true;
+    lone.receive(
+      'link 1',
+      { type: 'batches', batches: history.map(({ bytes }) => bytes) },
+      { type: 'end', more: false },
+    );
+    for (const number of [4, 5, 6, 7]) meet(number);
+    lone.releaseSignatures();
+    lone.pass(2000);
+    expect([lone.text(), lone.sentOf('request').length, lone.sentOf('request', 'link 1').length]).toEqual([
+      'once',
+      1,
+      1,
+    ]);
+  });
+
+  test.each([
+    ['has nothing', 0],
+    ['is cut off', graceMs + 100],
+  ])('[SYNC133] if the peer that was asked unseen %s, another is asked within %i ms', (what, withinMs) => {
+    const lone = new Lone();
+    const author = new Author(5);
+    author.certificate();
+    for (const linkId of ['first', 'second']) lone.step({ type: 'link-up', linkId });
+    greeted(lone, 'second', author);
+    expect(lone.sentOf('request', 'second')).toEqual([]);
+    if (what === 'has nothing') greeted(lone, 'first', new Author(6), new Map());
+    lone.pass(withinMs);
+    expect(lone.sentOf('request', 'second').length).toBe(1);
+  });
+
   test('[SYNC21] a batch that its author pushes anyway is requested from another peer only after a grace period', () => {
     const { lone, author } = acquainted();
     const second = new Author(2);
@@ -177,6 +252,7 @@ describe('asking', () => {
       type: 'hello',
       replicaId: author.replicaId,
       heard: true,
+      greets: true,
     });
     lone.clockOf('link', author.clock());
     expect(lone.sentOf('request').length).toBe(1);

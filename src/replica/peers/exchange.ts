@@ -52,9 +52,15 @@ export class Exchange {
       sendHello: (link, hello) => this.#send(link, 'data', hello),
       greet: link => {
         this.#sendRecords(link);
+        const peer = link.peer ?? link.proven;
+        const known = peer && this.linkTable.peers.get(peer);
+        if (known !== undefined) this.pushes.greet(link, known.acknowledged);
         this.#acknowledgements.sendClock(link, true);
         this.presence.sendTo(link);
+        this.#requests.askUnseen(link);
       },
+      // Until now, changes of our presence have passed this link by.
+      peerUp: link => this.presence.sendTo(link),
       forget: linkId => this.#requests.forget(linkId),
       peerDown: peer => this.presence.linkDown(peer),
       linkDown: link => {
@@ -305,7 +311,7 @@ export class Exchange {
     const { floor } = this.#context.past;
     if (floor === this.#floor) return;
     this.#floor = floor;
-    for (const link of this.linkTable.upByPeer.values()) if (!link.hasPast) this.#sendRecords(link);
+    for (const link of this.linkTable.links.values()) if (!link.hasPast) this.#sendRecords(link);
   }
   /** Our log now begins at the floor, so peers' clocks compare differently with it. */
   floorReached(): void {

@@ -21,6 +21,8 @@ const overdueMs = 1.25 * heartbeatEveryMs;
 /** A full window or a lost packet silences a link for a round trip or two. */
 const silenceDeadline: Deadline = { minMs: dropAfterMs, roundTrips: 4, maxMs: 20_000 };
 
+type Hello = Extract<SyncMessage, { type: 'hello' }>;
+
 export interface LinkTableContext {
   readonly replicaId: ReplicaId;
   readonly log: BatchLog;
@@ -38,9 +40,11 @@ export interface LinkTableContext {
   emit(effect: Effect): void;
   trace(event: TraceEvent): void;
   refuse(reason: string, from: ReplicaId | undefined): void;
-  sendHello(link: Link, hello: Extract<SyncMessage, { type: 'hello' }>): void;
+  sendHello(link: Link, hello: Hello): void;
   /** Sends everything that a peer should know from the start. */
   greet(link: Link): void;
+  /** Its first hello has come. */
+  peerUp(link: Link): void;
   /**
    * The link starts afresh, or ends before its peer was known. What was asked on it may be lost.
    */
@@ -87,7 +91,7 @@ export class LinkTable {
   up(linkId: LinkId, proven?: ReplicaId): void {
     const link = openLink(linkId, new HeldClock(this.#context.log), this.#context.nowMs(), proven);
     this.links.set(linkId, link);
-    this.#sendHello(link);
+    this.#greet(link);
   }
 
   down(linkId: LinkId, reason: string): void {
@@ -135,7 +139,7 @@ export class LinkTable {
   /** The network is back: we do not wait for the next heartbeat. */
   resync(): void {
     for (const link of this.links.values()) {
-      if (link.peer === undefined) this.#sendHello(link);
+      if (link.peer === undefined) this.#greet(link);
       else this.#resyncWith(link);
     }
   }
@@ -143,19 +147,24 @@ export class LinkTable {
   #resyncWith(link: Link): void {
     link.resyncing = true;
     link.resyncedMs = this.#context.nowMs();
+    this.#greet(link);
+  }
+
+  /** The link's handshake has proven a member, so the greeting does not wait for its hello. */
+  #greet(link: Link): void {
     this.#context.forget(link.linkId);
-    this.#sendHello(link);
+    this.#sendHello(link, { greets: true });
     this.#context.greet(link);
   }
 
-  #sendHello(link: Link): void {
+  #sendHello(link: Link, flags: Pick<Hello, 'greets' | 'missed'> = {}): void {
     link.helloSentMs = this.#context.nowMs();
     const heard = link.peer !== undefined;
     const { replicaId, past } = this.#context;
-    this.#context.sendHello(link, { type: 'hello', replicaId, heard, proof: past.proof });
+    this.#context.sendHello(link, { type: 'hello', replicaId, heard, ...flags, proof: past.proof });
   }
 
-  hello(link: Link, { replicaId, heard, proof }: Extract<SyncMessage, { type: 'hello' }>): void {
+  hello(link: Link, { replicaId, heard, greets, missed, proof }: Hello): void {
     if (replicaId === this.#context.replicaId) {
       this.drop(link, 'ourselves');
       return;
@@ -166,9 +175,13 @@ export class LinkTable {
       return;
     }
     if (link.peer !== undefined) {
-      if (link.peer !== replicaId) this.drop(link, 'changed-name');
-      else if (heard) link.isPeerBack = true;
-      else this.#sendHello(link);
+      if (link.peer !== replicaId) {
+        this.drop(link, 'changed-name');
+        return;
+      }
+      if (greets) link.isPeerBack = true;
+      if (missed) this.#greet(link);
+      else if (!heard) this.#sendHello(link);
       return;
     }
     const older = this.upByPeer.get(replicaId);
@@ -191,8 +204,11 @@ export class LinkTable {
     }
     this.#context.presence.forget(replicaId);
     this.#context.trace({ type: 'link-up', peer: replicaId });
-    if (!heard) this.#sendHello(link);
-    this.#context.greet(link);
+    // The data lane keeps its order, so a greeting that has not come by now is lost.
+    if (!greets) this.#sendHello(link, { missed: true });
+    else if (!heard) this.#sendHello(link);
+    if (missed) this.#greet(link);
+    this.#context.peerUp(link);
     this.#context.members.linkUp(replicaId, link.linkId);
     this.#context.emit({ type: 'status-changed' });
   }

@@ -69,8 +69,12 @@ export class Past {
   }
 
   /** A reader's clock counts the past, which it cannot give, and on which all that it has builds. */
-  canServe(link: Link): boolean {
-    if (link.hasPast) return this.#config.gate?.isAboveFloor !== true || this.floor !== undefined;
+  canServe({ hasPast }: Pick<Link, 'hasPast'>): boolean {
+    if (hasPast) return this.#config.gate?.isAboveFloor !== true || this.floor !== undefined;
     return this.floor !== undefined && covers(this.#log.clock, this.floor.clock);
+  }
+  /** Whether a peer can serve us, be it a reader or a writer. */
+  get canAnyoneServe(): boolean {
+    return this.#config.gate?.hidesPast !== true || this.canServe({ hasPast: false });
   }
 }

@@ -56,6 +56,8 @@ export interface Link {
   clockOffset: ClockOffset | undefined;
   /** How far its last request was answered, in our order of delivery. */
   servedTo: number;
+  /** The log indexes of the batches that went with our greeting. The next answer leaves them out. */
+  readonly greetedWith: Set<number>;
 }
 
 export function openLink(linkId: LinkId, clock: HeldClock, nowMs: number, proven?: ReplicaId): Link {
@@ -77,6 +79,7 @@ export function openLink(linkId: LinkId, clock: HeldClock, nowMs: number, proven
     askAtMs: undefined,
     clockOffset: undefined,
     servedTo: 0,
+    greetedWith: new Set(),
   };
 }
 

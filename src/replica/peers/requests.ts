@@ -59,6 +59,8 @@ export interface RequestsContext {
 interface Request {
   readonly linkId: LinkId;
   touchedMs: number;
+  /** We have asked without knowing the peer's clock, which is still to come. */
+  isUnseen: boolean;
   /** Pieces that we asked for and that have not ended. */
   underWay: number;
   /**
@@ -93,6 +95,8 @@ export class Requests {
     for (const link of this.#context.upByPeer.values()) {
       if (link.askAtMs === undefined || nowMs < link.askAtMs) continue;
       link.askAtMs = undefined;
+      // That peer may be cut off, or have nothing, and this one has waited long enough.
+      if (this.#request?.isUnseen === true && this.lacks(link) > 0) this.#request = undefined;
       if (this.#request === undefined) this.#ask(link);
       else if (this.lacks(link) > 0) link.askAtMs = nowMs + graceMs;
     }
@@ -119,12 +123,46 @@ export class Requests {
     this.#askWhoHasMore();
   }
 
+  /**
+   * A request rides with our greeting, so that the peer answers as soon as it is up (SYNC133). It is the one
+   * request under way, like any other.
+   */
+  askUnseen(link: Link): void {
+    const { log, past } = this.#context;
+    if (this.#request !== undefined || this.#isTakingIn(link)) return;
+    if (!past.canAnyoneServe || log.clock.size > clockSentMax) return;
+    const { linkId } = link;
+    const touchedMs = this.#context.nowMs();
+    this.#request = { linkId, touchedMs, isUnseen: true, underWay: 1, goOn: 0, from: undefined };
+    this.#context.sendData(link, { type: 'request', goesOn: false, clock: log.clock });
+  }
+
+  /** What has come from others is not in our clock yet, and would come again. */
+  #isTakingIn(link: Link): boolean {
+    return this.#context.verifyingBytes() > 0 || this.#context.isUnpacking?.(link.peer) === true;
+  }
+
   /** A clock has come. `first`: the first whole one since the link came up. */
   onClock(link: Link, first: boolean): void {
+    const request = this.#request;
+    if (request?.isUnseen === true && request.linkId === link.linkId) {
+      this.#seen(request, link);
+      return;
+    }
     if (this.lacks(link) === 0) return;
+    const isBusy = first && (request !== undefined || this.#isTakingIn(link));
     // Its author is pushing it to us right now, so we need not ask a third peer.
-    if (first || this.#authorIsAway(link)) this.#ask(link);
+    if (!isBusy && (first || this.#authorIsAway(link))) this.#ask(link);
     else link.askAtMs ??= this.#context.nowMs() + graceMs;
+  }
+
+  #seen(request: Request, link: Link): void {
+    request.isUnseen = false;
+    request.touchedMs = this.#context.nowMs();
+    if (this.lacks(link) === 0) {
+      this.#request = undefined;
+      this.#askWhoHasMore();
+    } else if (this.#piecesOf(link) > request.underWay) this.#askAhead(request, link, true);
   }
 
   /**
@@ -185,10 +223,13 @@ export class Requests {
 
   /** Asks for as many pieces as what we lack fills, and at least one. */
   #askAhead(request: Request, link: Link, goesOn: boolean): void {
-    const pieces = Math.ceil((this.lacks(link) * batchBytesLeast) / answerBytesMax);
-    const until = Math.max(request.underWay + 1, Math.min(requestsAheadMax, pieces));
+    const until = Math.max(request.underWay + 1, Math.min(requestsAheadMax, this.#piecesOf(link)));
     for (; request.underWay < until; request.underWay++)
       this.#context.sendData(link, this.#question(request, link, goesOn || request.underWay > 0));
+  }
+
+  #piecesOf(link: Link): number {
+    return Math.ceil((this.lacks(link) * batchBytesLeast) / answerBytesMax);
   }
 
   #question({ from }: Request, link: Link, goesOn: boolean): SyncMessage {
@@ -240,10 +281,12 @@ export class Requests {
       if (!this.#isDurable(at)) break;
       const batch = log.at(at);
       if (batch.sequence < knownOf(log.nameAt(at)) || !past.mayGive(link, batch)) continue;
+      if (link.greetedWith.has(at)) continue;
       logIndexes.push(at);
       total += batch.length;
     }
     link.servedTo = at;
+    link.greetedWith.clear();
     const more = at < length && this.#isDurable(at);
     this.#context.give(link, logIndexes, () => {
       this.#context.sendData(link, { type: 'end', more });
@@ -258,7 +301,7 @@ export class Requests {
     }
     const { linkId } = link;
     const from = this.#missing(link);
-    this.#request = { linkId, touchedMs: this.#context.nowMs(), underWay: 0, goOn: 0, from };
+    this.#request = { linkId, touchedMs: this.#context.nowMs(), isUnseen: false, underWay: 0, goOn: 0, from };
     this.#askAhead(this.#request, link, false);
   }
 

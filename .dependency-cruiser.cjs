@@ -72,6 +72,7 @@ const APP_ORDER = `session people status images attachments documents comments n
 // prettier-ignore
 const PACKAGES = {
   '@noble/(hashes|curves)': 'base/crypto sync app/import',
+  '@noble/ciphers': 'net/webrtc',
   'fflate': 'sync services/guest-links recording guests app',
   'simple-peer': 'net/(node-)?webrtc',
   'node-datachannel': 'net/node-webrtc /headless',

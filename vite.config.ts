@@ -235,7 +235,6 @@ export default defineConfig({
             { name: 'tab-history', test: /\/src\/space\/tab\/tab-history\.ts$/ },
             // So does a guest's first text.
             { name: 'local-mailbox', test: /\/src\/app\/mailbox\/local-mailbox\.ts$/ },
-            { name: 'relay', test: /\/src\/app\/runtime\/relay\.ts$/ },
             // A locked space needs these to open, and must not wait for the group's code.
             { name: 'persons', test: /\/src\/space\/persons\// },
             { name: 'raft-group', test: /\/src\/app\/runtime\/raft-group-services\.ts$/ },

@@ -132,7 +132,7 @@ test.each(['put.written', 'put.kept'])(
   async point => {
     const ana = await laptop();
     const dataDir = newFolder();
-    const { platform, relay } = ana.network;
+    const { platform } = ana.network;
     const heldSignals: (() => void)[] = [];
     const subscribe = vi.spyOn(Mesh.prototype, 'subscribe');
     let isHeld = true;
@@ -159,7 +159,6 @@ test.each(['put.written', 'put.kept'])(
     const network = {
       ...ana.network,
       platform: { ...platform, makePeer },
-      relay: { ...relay, patienceMs: 0 },
     };
     await bringUpToDate(ana.space, network, never);
     expect(kindsIn(dataDir)).toEqual(['whole']);

@@ -12,7 +12,6 @@ import { vaultSegmentsListedMax } from '../src/base/limits.ts';
 import { nodePlatform } from '../src/net/node-webrtc/node-platform.ts';
 import type { LinkId, OtherVersion, SignalingState } from '../src/net/transport.ts';
 import { signEd25519 } from '../src/net/webrtc/ed25519.ts';
-import { relayInThread } from '../src/net/webrtc/relay/in-thread.ts';
 import { serversOfLink } from '../src/net/webrtc/server-addresses.ts';
 import { openDevice } from '../src/space/process/device.ts';
 import { LevelStore, StoreBusy } from '../src/space/process/level-store.ts';
@@ -55,7 +54,6 @@ export class VaultRefused extends Error {
 
 export const nodeNetwork = (signalingUrls: readonly string[]): Network => ({
   platform: nodePlatform,
-  relay: { load: () => Promise.resolve(relayInThread(nodePlatform)) },
   signalingUrls,
 });
 
@@ -167,7 +165,7 @@ export class Vault {
         if (!isCurrent()) return;
         const answer = request.ok ? await this.#answer(request.value, visitor) : refused('unknown');
         visitor.isWaiting = false;
-        // A link that has replaced the visitor's has the same id (VAULT14).
+        // A link that has replaced the visitor's has the same id.
         if (visitors.get(linkId) !== visitor) return;
         if (!mesh.send(linkId, 'data', encodeMessage(answer)).ok) mesh.drop(linkId, 'not read');
       });

@@ -67,7 +67,7 @@ const PATH =
   /(?<![\w./*<>{}…@$-])((?:src|e2e|scripts|docs|bench|headless|signaling-server|examples)\/[\w./-]*\w|[\w.-][\w./-]*\.(?:ts|mjs|cjs|md)|(?<=`)[a-z][\w/-]*\/(?=`))(?![\w*{<…-]|[./][\w*{<…])/g;
 
 /** Placeholders, a folder of a vault's data, and a protocol's label. */
-const NOT_IN_REPOSITORY = /NAME|^lock\/$|^peerloom\/relay-room\/$/;
+const NOT_IN_REPOSITORY = /NAME|^lock\/$/;
 
 function brokenPaths(page: string, markdown: string): string[] {
   // Links are checked above, and examples name files of the reader's own.

@@ -7,13 +7,19 @@ import type { ServerLimits } from '../../signaling-server/limits/limits.mjs';
 import { TokenBucket } from '../../src/base/token-buckets.ts';
 import { encodeReceipt, Receipts, relayedReceiptBytesMin } from '../../src/net/receipts.ts';
 import { encodeClientMessage } from '../../src/net/signaling.ts';
-import { encryptedLengthOf } from '../../src/net/webrtc/relay/records.ts';
+import { encodeRecords, encodeTunnelMessage } from '../../src/net/webrtc/tunnel/messages.ts';
 import type { Scene } from '../../src/sim/sync/scene.testing.ts';
 
 const tickMs = 250;
 const hourMs = 3_600_000;
-/** With a session's name and a dial. */
-const envelopeBytes = encodeClientMessage({ type: 'frame', to: '0'.repeat(32), body: '0'.repeat(16) }).length;
+const tagBytes = 16;
+
+/** As the server gets a frame that leaves alone. Frames of one turn share a message, and cost less. */
+function textBytesOf(bytes: Uint8Array): number {
+  const encrypted = new Uint8Array(encodeRecords([{ kind: 'data', bytes }]).length + tagBytes);
+  const body = encodeTunnelMessage({ type: 'records', dial: '0'.repeat(16), encrypted });
+  return encodeClientMessage({ type: 'frame', to: '0'.repeat(32), body }).length;
+}
 
 export class RelayLoad {
   readonly #frames: { readonly from: number; readonly atMs: number; readonly bytes: number }[] = [];
@@ -24,11 +30,11 @@ export class RelayLoad {
     this.#forMs = forMs;
     const { world } = scene;
     const beganMs = world.nowMs;
-    const send = (from: number, { length }: Uint8Array): void => {
+    const send = (from: number, frame: Uint8Array): void => {
       this.#frames.push({
         from,
         atMs: world.nowMs - beganMs,
-        bytes: envelopeBytes + encryptedLengthOf(length),
+        bytes: textBytesOf(frame),
       });
     };
     const ends = new Map<string, { readonly node: number; readonly receipts: Receipts }>();

@@ -132,7 +132,7 @@ export class Guest {
       await this.#exchangeWords();
       await wait(5000);
     }
-    return (await page.evaluate<string[]>('dropReasons')).filter(reason => reason !== 'direct').length;
+    return (await page.evaluate<string[]>('dropReasons')).length;
   }
 
   async leave(): Promise<void> {

@@ -64,9 +64,8 @@ for (const hasMailbox of [true, false])
       shownMs: performance.getEntriesByName('text-shown')[0]?.startTime ?? Infinity,
       requests: performance.getEntriesByType('resource').map(({ name, startTime }) => ({ name, startTime })),
     }));
-    // The relay is another way to the text.
     const mayBeEarly = (name: string) =>
-      needed.test(new URL(name).pathname) || /\/(?:relay[.-]|icon\.svg|manifest)/.test(name);
+      needed.test(new URL(name).pathname) || /\/(?:icon\.svg|manifest)/.test(name);
     const lazy = requests.filter(({ name }) => !mayBeEarly(name));
     expect(lazy.map(({ name }) => name).join()).toContain('/beside-');
     expect(lazy.filter(({ startTime }) => startTime < shownMs)).toEqual([]);

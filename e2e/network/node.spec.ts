@@ -53,6 +53,7 @@ for (const [dialler, self] of [
       identity,
       random: new SeededRandom(1),
       seed: 1,
+      withoutRelay: true,
       outbox: { adopt: () => undefined, recall: () => undefined },
       self,
     });

@@ -99,8 +99,6 @@ export const load = {
   spaceAccess: memoized(() => import('../space/web/space-access.ts')),
   /** On a device that reads. */
   unsharedText: () => import('./runtime/unshared-text.ts'),
-  /** With the first link that has to go through the server. */
-  relay: () => import('./runtime/relay.ts'),
   /** What is shown where no document is. */
   emptyScreens: () => import('./shell/empty-screens.ts'),
   /** Why the signaling server refuses a socket: for a joiner who reaches none. */

@@ -61,24 +61,22 @@ export class Dialer {
     return this.#self > peer;
   }
 
-  /** The peers that we dial by the rule, and are trying to reach. */
+  /** The peers that we are trying to reach, whoever dials. */
   unreached(): LinkId[] {
-    return [...this.#contacts].flatMap(([peer, { dueMs }]) =>
-      dueMs < Infinity && this.dials(peer) ? [peer] : [],
-    );
+    return [...this.#contacts].flatMap(([peer, { dueMs }]) => (dueMs < Infinity ? peer : []));
   }
 
-  /** The server reports that this peer is in the room. */
-  present(peer: LinkId, nowMs: number): void {
+  /** The server reports that this peer is in the room. It is not dialled before `fromMs`. */
+  present(peer: LinkId, fromMs: number): void {
     const contact = this.#contacts.get(peer);
     if (contact === undefined)
       this.#contacts.set(peer, { state: 'idle', failures: 0, timeouts: 0, dueMs: Infinity });
     const idle = this.#contacts.get(peer);
-    if (this.#crowded || idle?.state !== 'idle') return;
-    idle.dueMs = Math.min(idle.dueMs, this.#soon(peer, nowMs));
+    if (this.isCrowd || idle?.state !== 'idle') return;
+    idle.dueMs = Math.min(idle.dueMs, this.#soon(peer, fromMs));
   }
 
-  get #crowded(): boolean {
+  get isCrowd(): boolean {
     return this.#contacts.size >= fullMeshMax;
   }
 
@@ -135,7 +133,7 @@ export class Dialer {
     const failures = this.#contacts.get(peer)?.failures ?? 0;
     if (!present) this.#contacts.delete(peer);
     else {
-      const dueMs = this.#crowded ? Infinity : nowMs + redialMs(this.#random, failures);
+      const dueMs = this.isCrowd ? Infinity : nowMs + redialMs(this.#random, failures);
       this.#contacts.set(peer, {
         state: 'idle',
         failures: failures + 1,
@@ -163,13 +161,13 @@ export class Dialer {
     const steps: DialStep[] = [];
     for (const [peer, contact] of this.#contacts) {
       // It is no longer a crowd.
-      if (!this.#crowded && contact.state === 'idle' && contact.dueMs === Infinity)
+      if (!this.isCrowd && contact.state === 'idle' && contact.dueMs === Infinity)
         contact.dueMs = this.#soon(peer, nowMs);
       if (contact.dueMs > nowMs) continue;
       if (contact.state === 'dialling') steps.push({ type: 'give-up', peer });
       else if (contact.state === 'idle') {
         contact.failures++;
-        const enough = this.#crowded && contact.failures >= wantedTriesMax;
+        const enough = this.isCrowd && contact.failures >= wantedTriesMax;
         contact.dueMs = enough ? Infinity : nowMs + redialMs(this.#random, contact.failures) + 2_000;
         steps.push({ type: this.dials(peer) ? 'dial' : 'ask', peer });
       }

@@ -157,7 +157,7 @@ class End {
     }
   }
   hear(bytes: Uint8Array): void {
-    this.take(this.machine.step({ type: 'arrived', bytes }));
+    this.take(this.machine.step({ type: 'arrived', lane: 'data', bytes }));
   }
 }
 

@@ -63,6 +63,15 @@ export class SendQueue {
     this.#notifyDrained();
   }
 
+  /** What waits here goes on in another queue, which is empty, behind `first`. */
+  moveTo(other: SendQueue, first: readonly Uint8Array[], nowMs: number): void {
+    other.#frames = [...first, ...this.#frames];
+    other.#bytes = first.reduce((sum, frame) => sum + frame.length, this.#bytes);
+    other.#refused = this.#refused;
+    this.close();
+    other.pump(nowMs);
+  }
+
   /** What waits here is lost. What the channel has already taken will go. */
   discard(): void {
     this.#frames = [];

@@ -63,15 +63,15 @@ export type ServerMessage =
   | { readonly type: 'refused'; readonly reason: RefusedReason; readonly retryAfterMs?: number };
 
 /**
- * Why the server refuses. It then closes the socket, except after the first five reasons; after
- * several of those it closes it, too.
+ * Why the server refuses. It then closes the socket, except after the first five reasons. After
+ * several of the first three it closes it, too.
  */
 export const refusedReasons = [
   'malformed',
   'not-joined',
   /** The token bucket of this socket or address is empty, so the message was dropped. */
   'too-fast',
-  /** The operator lets no frames through. */
+  /** The operator lets no frames through. Also comes unasked, before `welcome`. */
   'relay-off',
   /** A bucket for frames is empty, so the frame was dropped. */
   'relay-full',
@@ -85,10 +85,6 @@ export const refusedReasons = [
   'shutting-down',
 ] as const;
 export type RefusedReason = (typeof refusedReasons)[number];
-
-/** Whether a frame was refused for good. A server from before relayed links finds it malformed. */
-export const meansRelayOff = (reason: RefusedReason): boolean =>
-  reason === 'relay-off' || reason === 'malformed';
 
 export function encodeClientMessage(message: ClientMessage): string {
   return JSON.stringify(message);

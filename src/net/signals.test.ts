@@ -156,16 +156,6 @@ test('[NET109] a later offer may not change the fingerprint, and signals of one 
   expect(gate.refuses(candidate)).toBe('too-many');
 });
 
-test('[NET162] the key of a relayed link has 32 bytes, and belongs to an attempt', () => {
-  const key = 'ab'.repeat(32);
-  const read = (data: object, of = dial) => decodeSignal(JSON.stringify({ dial: of, data }))?.data;
-  for (const type of ['relay-offer', 'relay-answer'])
-    expect(read({ type, key, more: 1 })).toEqual({ type, key });
-  for (const wrong of [undefined, 1, key.slice(2), `${key}ab`, key.toUpperCase()])
-    expect(read({ type: 'relay-offer', key: wrong })).toBeUndefined();
-  expect(read({ type: 'relay-offer', key }, '')).toBeUndefined();
-});
-
 test('[NET108] whatever text a description is, reading it never throws', () => {
   fc.assert(
     fc.property(fc.string(), fc.nat(40), (text, at) => {

@@ -26,12 +26,6 @@ export type SignalData =
   | { readonly type: 'candidate'; readonly candidate: Candidate }
   | typeof askToDial;
 
-/** One half of a relayed link's key exchange. `key`: X25519, in 64 hex digits. */
-export interface KeyShare {
-  readonly type: 'relay-offer' | 'relay-answer';
-  readonly key: string;
-}
-
 /** Carries access lists, where no link may be made (src/sync/access/notes.ts). `text`: base64url. */
 export interface NoteSignal {
   readonly type: 'note';
@@ -45,7 +39,7 @@ export interface Signal {
    * request to be dialled, and in a note.
    */
   readonly dial: string;
-  readonly data: SignalData | KeyShare | NoteSignal;
+  readonly data: SignalData | NoteSignal;
 }
 
 // ── Inside the seal ─────────────────────────────────────────────────────────────────────────────────────────────
@@ -55,7 +49,6 @@ export function encodeSignal({ dial, data }: Signal): Uint8Array<ArrayBuffer> {
 }
 
 const dialForm = /^(?:[0-9a-f]{16})?$/;
-const keyForm = /^[0-9a-f]{64}$/;
 
 /** Accepts only what simple-peer produces or understands; otherwise undefined. */
 export function readSignalData(data: unknown): SignalData | undefined {
@@ -75,11 +68,6 @@ export function readSignalData(data: unknown): SignalData | undefined {
   return { type, candidate: { candidate: line, sdpMid, sdpMLineIndex } };
 }
 
-export function isKeyShare(data: unknown): data is KeyShare {
-  const { type, key } = (data ?? {}) as Readonly<Record<string, unknown>>;
-  return (type === 'relay-offer' || type === 'relay-answer') && typeof key === 'string' && keyForm.test(key);
-}
-
 export function isNote(data: unknown): data is NoteSignal {
   const { type, text } = (data ?? {}) as Readonly<Record<string, unknown>>;
   return type === 'note' && typeof text === 'string';
@@ -96,7 +84,7 @@ export function decodeSignal(text: string): Signal | undefined {
   const { dial, data } = value as Readonly<Record<string, unknown>>;
   if (typeof dial !== 'string' || !dialForm.test(dial)) return undefined;
   if (isNote(data)) return dial === '' ? { dial, data: { type: data.type, text: data.text } } : undefined;
-  const known = isKeyShare(data) ? { type: data.type, key: data.key } : readSignalData(data);
+  const known = readSignalData(data);
   return known === undefined || (known === askToDial) !== (dial === '') ? undefined : { dial, data: known };
 }
 

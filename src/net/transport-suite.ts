@@ -26,6 +26,8 @@ export interface TransportEnd {
 export interface TransportPair {
   readonly left: TransportEnd;
   readonly right: TransportEnd;
+  /** The link goes through the signaling socket, which the switch of the whole end closes. */
+  readonly needsSocket?: boolean;
   /** Lets a little time pass. */
   pass(): Promise<void>;
 }
@@ -89,20 +91,20 @@ export function transportSuite(name: string, open: () => Promise<TransportPair>)
     });
 
     async function strangers() {
-      const { left, right, pass } = await open();
+      const { left, right, pass, needsSocket = false } = await open();
       opened.push(left, right);
       const until = async (holds: () => boolean): Promise<void> => {
         while (!holds()) await pass();
       };
-      return { left: new Ear(left), right: new Ear(right), until };
+      return { left: new Ear(left), right: new Ear(right), until, needsSocket };
     }
     async function linked() {
-      const { left, right, until } = await strangers();
+      const { left, right, until, needsSocket } = await strangers();
       left.end.setOnline(true);
       right.end.setOnline(true);
       const met = () => until(() => left.links.length === 1 && right.links.length === 1);
       await met();
-      return { left, right, until, met };
+      return { left, right, until, met, needsSocket };
     }
 
     test('[NET60] online transports connect; each reports the link once, before any message on it', async () => {
@@ -192,7 +194,8 @@ export function transportSuite(name: string, open: () => Promise<TransportPair>)
 
     for (const lever of ['the link', 'the whole end'] as const) {
       test(`[NET66] with ${lever} switched off nothing passes either way, and what is sent is lost`, async () => {
-        const { left, right, until, met } = await linked();
+        const { left, right, until, met, needsSocket } = await linked();
+        const isReplaced = needsSocket && lever === 'the whole end';
         const link = left.link;
         const turn = (on: boolean): void => {
           if (lever === 'the link') left.end.setLink(link, on);
@@ -205,8 +208,9 @@ export function transportSuite(name: string, open: () => Promise<TransportPair>)
         expect(left.say(2)).toEqual({ ok: true });
         const before = left.end.keptOut();
         right.say(2);
-        await until(() => left.end.keptOut() > before);
+        await until(() => isReplaced || left.end.keptOut() > before);
         turn(true);
+        if (isReplaced) await until(() => left.downs().length > 0 && right.downs().length > 0);
         await met();
         left.say(3);
         right.say(3);
@@ -220,7 +224,7 @@ export function transportSuite(name: string, open: () => Promise<TransportPair>)
       });
 
       test(`[NET67] what waits in the queue when ${lever} is switched off does not leave later`, async () => {
-        const { left, right, until, met } = await linked();
+        const { left, right, until, met, needsSocket } = await linked();
         const link = left.link;
         let accepted = 0;
         while (accepted < 100 && left.say(accepted, 'data', 250_000).ok) accepted++;
@@ -228,6 +232,8 @@ export function transportSuite(name: string, open: () => Promise<TransportPair>)
         else left.end.setOnline(false);
         if (lever === 'the link') left.end.setLink(link, true);
         else left.end.setOnline(true);
+        if (needsSocket && lever === 'the whole end')
+          await until(() => left.downs().length > 0 && right.downs().length > 0);
         await met();
         left.say(1000);
         await until(() => right.numbers('data').includes(1000));

@@ -35,6 +35,8 @@ export type TransportEvent =
    * lets one channel pass another.
    */
   | { readonly type: 'alive'; readonly linkId: LinkId }
+  /** The link takes another route from now on. Nothing of its data lane is lost or repeated. */
+  | { readonly type: 'rerouted'; readonly linkId: LinkId }
   /** The link's queue had refused a message as `full`, and has room again. */
   | { readonly type: 'drained'; readonly linkId: LinkId }
   /** This session can be dialled, or no longer can. A server or one of our peers names it. */

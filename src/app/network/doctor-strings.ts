@@ -3,7 +3,7 @@
  * reason and what to do. Pure; `ws-doctor.ts` makes the checks themselves.
  */
 import type { ReplicaId } from '../../base/ids.ts';
-import type { RelayProbe } from '../../net/webrtc/relay/probe.ts';
+import type { RelayProbe } from '../../net/webrtc/relay-probe.ts';
 import type { PeerStatus } from '../../replica/status.ts';
 import type { Met } from '../session/space-session.ts';
 import type { Relayed } from '../session/network-session.ts';

@@ -7,7 +7,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import type { ReplicaId } from '../../base/ids.ts';
 import { isTurnUrl } from '../../net/ice.ts';
 import { probeIce } from '../../net/webrtc/probe.ts';
-import { probeRelay, type RelayProbe } from '../../net/webrtc/relay/probe.ts';
+import { probeRelay, type RelayProbe } from '../../net/webrtc/relay-probe.ts';
 import { sendingFirst } from '../../net/webrtc/send-first.ts';
 import { questionDeadlineMs } from '../../net/webrtc/server-round-trips.ts';
 import { pageServers } from '../session/page-servers.ts';

@@ -8,8 +8,6 @@ import { toHex } from '../../base/bytes.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
 import { joinOf } from '../../net/join.ts';
 import type { Mesh } from '../../net/webrtc/mesh.ts';
-import type { Relay } from '../../net/webrtc/relay/relay.ts';
-import relayWorkerUrl from '../../net/webrtc/relay/relay.worker.ts?worker&url';
 import type { LinkId } from '../../net/transport.ts';
 import type { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import type { Room } from '../../space/runtime/platform.ts';
@@ -23,14 +21,6 @@ import type { OpenedSpace } from './space-servers.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
 
 const { random } = webSystem;
-
-async function loadRelay(): Promise<Relay> {
-  // Fills the cache, which saves the Worker a round trip. If this fails, the Worker reports it when it starts.
-  fetch(relayWorkerUrl)
-    .then(response => response.blob())
-    .catch(() => undefined);
-  return (await load.relay()).makeRelay();
-}
 
 export class TabNetwork {
   /** Our session's id: our name in the signaling room. */
@@ -76,7 +66,6 @@ export class TabNetwork {
       return makeMesh({
         self,
         outbox,
-        relay: { load: loadRelay },
         sockets,
         signalingUrls,
         space,

@@ -33,7 +33,6 @@ import type { Entry } from '../../services/vault/entry.ts';
 import { decodeKeepFragment, encodeKeepFragment } from '../../services/vault/link.ts';
 import { bytesIn, fileEveryMs, isDue } from '../../services/vault/plan.ts';
 import { filesIfAny } from '../attachments/entrance.ts';
-import { load } from '../chunks.ts';
 import { linkOf, pageServers } from '../session/page-servers.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { LocalNotes } from './notes.ts';
@@ -307,7 +306,6 @@ class LocalVault implements VaultSession {
   #network(named: readonly string[] = []): Network {
     return {
       platform: browserPlatform,
-      relay: { load: async () => (await load.relay()).makeRelay() },
       signalingUrls: pageServers([...named, ...this.#session.network.servers()]),
     };
   }

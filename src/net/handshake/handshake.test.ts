@@ -11,6 +11,7 @@ import { nobleCrypto } from '../../base/crypto.ts';
 import { deviceIdOf } from '../../base/ids.ts';
 import { singleFrame } from '../frames.ts';
 import {
+  earlyBytesMax,
   Handshake,
   handshakeDeadline,
   type Channel,
@@ -18,7 +19,7 @@ import {
   type HandshakeInput,
   type SpaceIdentity,
 } from './handshake.ts';
-import { decodeHello, encodeHello, encodeProof, encodeReady, type Hello } from './messages.ts';
+import { decodeHello, encodeHello, encodeProof, type Hello } from './messages.ts';
 
 const keys = spaceKeysOf(nobleCrypto, new Uint8Array(32).fill(1));
 const certificate = { ana: new Uint8Array(32).fill(0xaa), bo: new Uint8Array(32).fill(0xbb) };
@@ -79,7 +80,7 @@ class End {
     this.#take(this.machine.step(input));
   }
   hear(bytes: Uint8Array): void {
-    this.step({ type: 'arrived', bytes });
+    this.step({ type: 'arrived', lane: 'data', bytes });
   }
   answerAll(): void {
     for (const input of this.asked.splice(0)) this.step(input);
@@ -152,7 +153,7 @@ function carry(left: End, right: End, through = (bytes: Uint8Array, _from: 'left
 const frame = singleFrame(Uint8Array.of(1, 2, 3)) ?? new Uint8Array();
 
 describe('two members', () => {
-  test('[NET100] both come up, each knows the other’s device and replica, and three messages went each way', () => {
+  test('[NET100] both come up, each knows the other’s device and replica, and two messages went each way', () => {
     const [ana, bo] = [device('ana', { tabIndex: 3 }), device('bo', { incarnation: 7 })];
     const { left, right } = ends(ana, bo);
     carry(left, right);
@@ -161,7 +162,7 @@ describe('two members', () => {
     expect(left.peer?.sealingKey).toEqual(bo.identity.sealingKey);
     expect(left.peer?.replicaId).not.toBe(right.peer?.replicaId);
     for (const end of [left, right]) {
-      expect(end.effects.filter(({ type }) => type === 'say').length).toBe(3);
+      expect(end.effects.filter(({ type }) => type === 'say').length).toBe(2);
       expect(end.effects.map(({ type }) => type).at(-1)).toBe('up');
     }
   });
@@ -197,23 +198,19 @@ describe('two members', () => {
     },
   );
 
-  test('[NET101] an end that is up may send at once: a frame that overtakes `ready` counts as `ready` and is not lost', () => {
-    const other = ends();
-    // By hand: hello, proof, then Bo's frame on another channel before Bo's `ready`.
-    for (let word = 0; word < 2; word++) {
-      const [fromLeft, fromRight] = [other.left.said.splice(0), other.right.said.splice(0)];
-      for (const bytes of fromLeft) other.right.hear(bytes);
-      for (const bytes of fromRight) other.left.hear(bytes);
-    }
-    expect(other.left.outcome).toBe('waiting');
-    other.left.hear(frame);
-    expect([other.left.outcome, other.left.frames]).toEqual(['up', [frame]]);
-    other.left.hear(encodeReady());
-    other.left.hear(frame);
-    expect(other.left.frames).toEqual([frame, frame]);
-    // Only the first `ready` counts; a second one is treated as a frame.
-    other.left.hear(encodeReady());
-    expect(other.left.frames.length).toBe(3);
+  test('[NET101] an end that is up may send at once: its frames wait for its proof, even if they overtake it', () => {
+    const { left, right } = ends();
+    right.hear(left.said.shift()!);
+    left.hear(right.said.shift()!);
+    right.hear(left.said.shift()!);
+    expect([left.outcome, right.outcome]).toEqual(['waiting', 'up']);
+    left.slow = true;
+    left.hear(frame);
+    left.hear(right.said.shift()!);
+    left.hear(frame);
+    expect(left.frames).toEqual([]);
+    left.answerAll();
+    expect([left.outcome, left.frames]).toEqual(['up', [frame, frame]]);
   });
 
   test.each([1, 3])(
@@ -286,7 +283,7 @@ describe('who is refused', () => {
       if (from === 'left') recorded.push(bytes);
       return bytes;
     });
-    expect([first.right.outcome, recorded.length]).toEqual(['up', 3]);
+    expect([first.right.outcome, recorded.length]).toEqual(['up', 2]);
     // Even over the same two certificates, Bo's nonce is different.
     const { right } = ends(ana, bo);
     for (const bytes of recorded) right.hear(bytes);
@@ -372,22 +369,27 @@ describe('who is refused', () => {
     expect([right.outcome, right.asked.length]).toEqual([reason, 0]);
   });
 
-  test('[NET101] a frame before the handshake is over, whenever it comes', () => {
+  test('[NET101] a frame before our proof has gone', () => {
     for (const words of [0, 1]) {
       const { left, right } = ends();
+      right.slow = true;
       for (const bytes of left.said.splice(0, words)) right.hear(bytes);
       right.hear(frame);
       expect([right.outcome, right.frames]).toEqual(['early-frame', []]);
     }
-    // Both proofs are here, and theirs is still being verified.
-    const { left, right } = ends();
-    right.slow = true;
-    for (const bytes of left.said.splice(0)) right.hear(bytes);
-    right.answerAll();
-    for (const bytes of right.said.splice(0)) left.hear(bytes);
-    for (const bytes of left.said.splice(0)) right.hear(bytes);
+  });
+
+  test('[NET101] the frames of an end whose proof fails, or never comes', () => {
+    const { left, right } = ends({ ...device('thief'), identity: device('ana').identity });
+    right.hear(left.said.shift()!);
     right.hear(frame);
-    expect([right.outcome, right.frames]).toEqual(['early-frame', []]);
+    carry(left, right);
+    expect([right.outcome, right.frames]).toEqual(['wrong-signature', []]);
+
+    const flooded = ends();
+    flooded.right.hear(flooded.left.said.shift()!);
+    for (let bytes = 0; bytes <= earlyBytesMax; bytes += 1024) flooded.right.hear(new Uint8Array(1024));
+    expect([flooded.right.outcome, flooded.right.machine.heldBytes]).toEqual(['early-frame', 0]);
   });
 
   test('[NET106] an end that is not done by the deadline; one that is done has no deadline any more', () => {

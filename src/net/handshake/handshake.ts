@@ -9,10 +9,11 @@
  *
  *     hello ⇄ hello        at once, both
  *     proof ⇄ proof        HMAC first, so that only members cost us a verification; then Ed25519
- *     ready ⇄ ready        "I have verified you": after this the other end may send frames
+ *
+ * An end is up once it has verified the other's proof and sent its own, and its first frames follow that proof.
  *
  * It is pure and synchronous: signing and verifying are effects that inputs answer. Whatever comes, it holds
- * at most one hello and one proof. After `refuse` and `up`, only frames pass through.
+ * at most one hello and `earlyBytesMax` of frames. After `refuse` and `up`, only frames pass through.
  */
 import { assert } from '../../base/assert.ts';
 import { equalBytes, sameSecretBytes } from '../../base/bytes.ts';
@@ -22,16 +23,8 @@ import type { Crypto } from '../../base/ports.ts';
 import { protocolVersion } from '../../base/protocol-version.ts';
 import { firstKeyEpoch, linkKinds } from '../../base/space-keys.ts';
 import { isWeakKey, isWeakEncryptionKey } from '../../base/weak-keys.ts';
-import type { OtherVersion } from '../transport.ts';
-import {
-  decodeHello,
-  decodeProof,
-  encodeHello,
-  encodeProof,
-  encodeReady,
-  isReady,
-  type Hello,
-} from './messages.ts';
+import type { Lane, OtherVersion } from '../transport.ts';
+import { decodeHello, decodeProof, encodeHello, encodeProof, isProof, type Hello } from './messages.ts';
 import { otherRole, transcriptOf, type Role } from './transcript.ts';
 
 /** What stays the same on all links of one open space. */
@@ -96,14 +89,19 @@ export type HandshakeRefusal =
   | 'no-signature';
 
 export type HandshakeInput =
-  | { readonly type: 'arrived'; readonly bytes: Uint8Array }
+  | { readonly type: 'arrived'; readonly lane: Lane; readonly bytes: Uint8Array }
   /** Answers `sign`; undefined if signing failed. */
   | { readonly type: 'signed'; readonly signature: Uint8Array | undefined }
   | { readonly type: 'verified'; readonly holds: boolean }
   | { readonly type: 'time'; readonly nowMs: number };
 
-/** From an open channel to both proofs: three half round trips and two signatures. */
+/** From an open channel to both proofs: a round trip and two signatures. */
 export const handshakeDeadline: Deadline = { minMs: 5_000, roundTrips: 4, maxMs: 30_000 };
+
+/** Before its first receipt, an end that is up sends less than this on all its channels. */
+export const earlyBytesMax = 256 * 1024;
+/** What a frame counts as at least, so that empty ones are bounded too. */
+const earlyFrameBytesMin = 64;
 
 export type HandshakeEffect =
   | { readonly type: 'say'; readonly bytes: Uint8Array<ArrayBuffer> }
@@ -121,10 +119,10 @@ export type HandshakeEffect =
   | { readonly type: 'copy' }
   /** The other end claims another protocol version. `refuse` follows. */
   | { readonly type: 'other-version'; readonly peer: OtherVersion }
-  /** Both proofs hold, and the other end knows it. We may send frames. */
+  /** Their proof holds, and ours has gone. We may send frames. */
   | { readonly type: 'up'; readonly peer: ProvenPeer }
   /** A frame has arrived from a peer that is up. */
-  | { readonly type: 'frame'; readonly bytes: Uint8Array }
+  | { readonly type: 'frame'; readonly lane: Lane; readonly bytes: Uint8Array }
   /** Close the link. */
   | { readonly type: 'refuse'; readonly reason: HandshakeRefusal };
 
@@ -135,10 +133,24 @@ type State =
   | 'hearing'
   /** Their signature is being verified. */
   | 'verifying'
-  /** Their proof holds. We are up once our proof has gone and they confirm it. */
+  /** Their proof holds. We are up once our proof has gone. */
   | 'verified'
   | 'up'
   | 'refused';
+
+export function helloOf(identity: SpaceIdentity, nonce: Uint8Array): Uint8Array<ArrayBuffer> {
+  const { deviceKey, sealingKey, tabIndex, incarnation, version = protocolVersion } = identity;
+  return encodeHello({
+    versions: [version],
+    kind: linkKinds.edit,
+    keyEpoch: firstKeyEpoch,
+    nonce,
+    deviceKey,
+    sealingKey,
+    tabIndex,
+    incarnation,
+  });
+}
 
 export class Handshake {
   readonly #identity: SpaceIdentity;
@@ -149,7 +161,9 @@ export class Handshake {
   /** Known from their hello on, but believed only once the proofs hold. */
   #theirs: { readonly peer: ProvenPeer; readonly hello: Uint8Array } | undefined;
   #proofSent = false;
-  #isReadyReceived = false;
+  /** Frames of an end that was up before we were. They pass only if its proof holds. */
+  #early: Extract<HandshakeEffect, { type: 'frame' }>[] = [];
+  #earlyBytes = 0;
   /**
    * They give the same name as ours. Anybody in the space can claim that, so it must be proven like
    * everything else.
@@ -160,32 +174,20 @@ export class Handshake {
     this.#identity = identity;
     this.#channel = channel;
     this.#version = identity.version ?? protocolVersion;
-    const { deviceKey, sealingKey, tabIndex, incarnation } = identity;
-    this.#hello = encodeHello({
-      versions: [this.#version],
-      kind: linkKinds.edit,
-      keyEpoch: firstKeyEpoch,
-      nonce: channel.nonce,
-      deviceKey,
-      sealingKey,
-      tabIndex,
-      incarnation,
-    });
+    this.#hello = helloOf(identity, channel.nonce);
   }
 
-  /** The other end has proven itself, and knows that we have. */
+  /** The other end has proven itself, and our proof has gone. */
   get isUp(): boolean {
     return this.#state === 'up';
   }
 
-  /**
-   * How many bytes we keep of what the other end has sent: its hello, at most `handshakeBytesMax`.
-   */
+  /** How many bytes we keep of what the other end has sent. */
   get heldBytes(): number {
-    return this.#theirs?.hello.length ?? 0;
+    return (this.#theirs?.hello.length ?? 0) + this.#earlyBytes;
   }
 
-  /** Call once, when the channel is open. */
+  /** Call once, when the channel is open, unless our hello has gone ahead. */
   start(): HandshakeEffect[] {
     return [{ type: 'say', bytes: this.#hello }];
   }
@@ -194,7 +196,7 @@ export class Handshake {
     if (this.#state === 'refused') return [];
     switch (input.type) {
       case 'arrived':
-        return this.#arrived(input.bytes);
+        return this.#arrived(input.lane, input.bytes);
       case 'signed':
         return this.#signed(input.signature);
       case 'verified':
@@ -207,28 +209,15 @@ export class Handshake {
     }
   }
 
-  #arrived(bytes: Uint8Array): HandshakeEffect[] {
-    switch (this.#state) {
-      case 'greeting':
-        return this.#greeted(bytes);
-      case 'hearing':
-        return this.#proofCame(bytes);
-      case 'verified':
-        return this.#receivedAfterProof(bytes);
-      case 'up':
-        if (!this.#isReadyReceived && isReady(bytes)) {
-          this.#isReadyReceived = true;
-          return [];
-        }
-        return [{ type: 'frame', bytes }];
-      case 'verifying':
-        // They may have been faster than we were. Frames wait until we have sent `ready`.
-        if (!isReady(bytes) || !this.#proofSent || this.#isReadyReceived) return this.#refuse('early-frame');
-        this.#isReadyReceived = true;
-        return [];
-      case 'refused':
-        return [];
-    }
+  #arrived(lane: Lane, bytes: Uint8Array): HandshakeEffect[] {
+    if (this.#state === 'up') return [{ type: 'frame', lane, bytes }];
+    if (this.#state === 'greeting') return this.#greeted(bytes);
+    if (this.#state === 'hearing' && isProof(bytes)) return this.#proofCame(bytes);
+    // A frame may overtake their proof on another channel. But before our proof has gone, they cannot be up.
+    this.#earlyBytes += Math.max(bytes.length, earlyFrameBytesMin);
+    if (!this.#proofSent || this.#earlyBytes > earlyBytesMax) return this.#refuse('early-frame');
+    this.#early.push({ type: 'frame', lane, bytes: bytes.slice() });
+    return [];
   }
 
   #greeted(bytes: Uint8Array): HandshakeEffect[] {
@@ -285,15 +274,13 @@ export class Handshake {
     if (signature === undefined) return this.#refuse('no-signature');
     this.#proofSent = true;
     const mac = this.#mac(this.#transcript(this.#channel.role));
-    const effects: HandshakeEffect[] = [{ type: 'say', bytes: encodeProof({ mac, signature }) }];
-    if (this.#state === 'verified') effects.push({ type: 'say', bytes: encodeReady() });
-    return effects;
+    const proof: HandshakeEffect = { type: 'say', bytes: encodeProof({ mac, signature }) };
+    return this.#state === 'verified' ? [proof, ...this.#up()] : [proof];
   }
 
   #proofCame(bytes: Uint8Array): HandshakeEffect[] {
     const decoded = decodeProof(bytes);
-    if (!decoded.ok)
-      return this.#refuse(decoded.reason === 'not a proof' ? 'early-frame' : 'malformed-proof');
+    if (!decoded.ok) return this.#refuse('malformed-proof');
     const { mac, signature } = decoded.value;
     const message = this.#transcript(otherRole(this.#channel.role));
     if (!sameSecretBytes(mac, this.#mac(message))) return this.#refuse('wrong-mac');
@@ -305,34 +292,22 @@ export class Handshake {
     if (this.#state !== 'verifying') return [];
     if (!holds) return this.#refuse('wrong-signature');
     this.#state = 'verified';
-    // The end that closes has received `ready`, so by then both know about the copy.
-    const copy: HandshakeEffect[] = this.#isCopy ? [{ type: 'copy' }] : [];
-    if (!this.#proofSent) return copy;
-    const ready: HandshakeEffect = { type: 'say', bytes: encodeReady() };
-    return this.#isReadyReceived ? [...copy, ready, ...this.#up()] : [...copy, ready];
-  }
-
-  /**
-   * Something came from an end that has proven itself. Now only an end that has verified us sends anything.
-   * So a frame that overtook `ready` on another channel means the same as `ready`. Before our proof has gone,
-   * nobody can have verified us.
-   */
-  #receivedAfterProof(bytes: Uint8Array): HandshakeEffect[] {
-    if (!this.#proofSent) return this.#refuse('early-frame');
-    this.#isReadyReceived = isReady(bytes);
-    return this.#isReadyReceived ? this.#up() : [...this.#up(), { type: 'frame', bytes }];
+    return this.#proofSent ? this.#up() : [];
   }
 
   #up(): HandshakeEffect[] {
-    if (this.#isCopy) return this.#refuse('ourselves');
+    if (this.#isCopy) return [{ type: 'copy' }, ...this.#refuse('ourselves')];
     const { peer } = this.#awaitingProof();
     this.#state = 'up';
-    return [{ type: 'up', peer }];
+    this.#earlyBytes = 0;
+    return [{ type: 'up', peer }, ...this.#early.splice(0)];
   }
 
   #refuse(reason: HandshakeRefusal): HandshakeEffect[] {
     this.#state = 'refused';
     this.#theirs = undefined;
+    this.#early = [];
+    this.#earlyBytes = 0;
     return [{ type: 'refuse', reason }];
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The messages that the two ends of a link exchange before anything else: who they are (`hello`), the proof
- * of that (`proof`), and that they have seen the other's proof (`ready`). Bytes: docs/protocols/handshake.md.
+ * The messages that the two ends of a link exchange before anything else: who they are (`hello`), and the
+ * proof of that (`proof`). Bytes: docs/protocols/handshake.md.
  *
  * No first byte is one of a frame, so neither can be taken for the other. A hello keeps its form in all
  * protocol versions, so that any two ends can tell which of them is older.
@@ -17,7 +17,6 @@ export const signatureBytes = 64;
 const formVersion = 1;
 const HELLO = 0xa1;
 const PROOF = 0xa2;
-const READY = 0xa3;
 
 export interface Hello {
   /** Ascending. The last is the protocol version of this end, and we send no other. */
@@ -87,16 +86,11 @@ export function encodeProof({ mac, signature }: Proof): Uint8Array<ArrayBuffer> 
   return new Writer().byte(PROOF).bytes(mac).bytes(signature).finish();
 }
 
+export const isProof = (bytes: Uint8Array): boolean => bytes[0] === PROOF;
+
 export function decodeProof(bytes: Uint8Array): Decoded<Proof> {
   return decode(bytes, reader => {
     if (reader.byte() !== PROOF) reader.fail('not a proof');
     return { mac: reader.bytes(macBytes).slice(), signature: reader.bytes(signatureBytes).slice() };
   });
-}
-
-export function encodeReady(): Uint8Array<ArrayBuffer> {
-  return Uint8Array.of(READY);
-}
-export function isReady(bytes: Uint8Array): boolean {
-  return bytes.length === 1 && bytes[0] === READY;
 }

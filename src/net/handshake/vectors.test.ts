@@ -49,12 +49,12 @@ test('[NET100] the example in the document is what the machine says, byte by byt
   const dialler = end('dialler', 0x01, 0xd1, 0xa5, 0);
   const answerer = end('answerer', 0x02, 0xa5, 0xd1, 3);
   const hellos = { dialler: received(dialler.machine.start()), answerer: received(answerer.machine.start()) };
-  const asked = dialler.machine.step({ type: 'arrived', bytes: hellos.answerer })[0];
+  const asked = dialler.machine.step({ type: 'arrived', lane: 'data', bytes: hellos.answerer })[0];
   if (asked?.type !== 'sign') throw new Error('signs nothing');
   const signature = new Uint8Array(sign(null, asked.message, dialler.privateKey));
   const proof = received(dialler.machine.step({ type: 'signed', signature }));
-  answerer.machine.step({ type: 'arrived', bytes: hellos.dialler });
-  const verify = answerer.machine.step({ type: 'arrived', bytes: proof })[0];
+  answerer.machine.step({ type: 'arrived', lane: 'data', bytes: hellos.dialler });
+  const verify = answerer.machine.step({ type: 'arrived', lane: 'data', bytes: proof })[0];
   expect(verify).toMatchObject({ type: 'verify', message: asked.message, signature });
 
   const side = (fingerprint: number, hello: Uint8Array) => ({

@@ -9,9 +9,10 @@ import type { TransportEvent } from '../transport.ts';
 import { transportSuite } from '../transport-suite.ts';
 import { openEnd, openPair, type MeetingPlace, type MeshEnd } from '../webrtc/mesh-end.testing.ts';
 import type { Platform } from '../webrtc/platform.ts';
-import { relayInThread } from '../webrtc/relay/in-thread.ts';
-import { KeyExchange } from '../webrtc/relay/key-exchange.ts';
-import { probeRelay } from '../webrtc/relay/probe.ts';
+import { probeRelay } from '../webrtc/relay-probe.ts';
+import { KeyExchange } from '../webrtc/tunnel/keys.ts';
+import { decodeTunnelMessage } from '../webrtc/tunnel/messages.ts';
+import { firstAllowance } from '../webrtc/tunnel/tunnel.ts';
 import { newIdentity, newSpace } from '../webrtc/space.testing.ts';
 import { endNodeWebRtc, nodePlatform } from './node-platform.ts';
 
@@ -38,9 +39,9 @@ function index(servers: readonly SignalingServer[], onTheWay = (text: string) =>
     throw new Error('no WebRTC');
   };
   return {
-    platform: { ...nodePlatform, makePeer },
+    platform: { openSocket, makePeer },
     signalingUrls: servers.map(urlOf),
-    relay: { load: () => Promise.resolve(relayInThread({ openSocket })), patienceMs: 0 },
+    mayRelay: true,
   };
 }
 
@@ -61,7 +62,7 @@ const counted = (reason: string): number =>
   ends.reduce((sum, { transport }) => sum + transport.refusals.get(reason), 0);
 
 function watched(left: MeshEnd, right: MeshEnd) {
-  ends.push(left, right);
+  if (!ends.includes(left)) ends.push(left, right);
   const heard: TransportEvent[] = [];
   right.transport.subscribe(event => heard.push(event));
   for (const end of [left, right]) end.setOnline(true);
@@ -83,7 +84,7 @@ test('[NET160] the server sees neither what is said nor who says it', async () =
   const seen: string[] = [];
   const at = index([server], text => {
     const { body = '' } = JSON.parse(text) as { body?: string };
-    seen.push(text, toHex(fromBase64Url(body.slice(16)) ?? new Uint8Array()));
+    seen.push(text, toHex(fromBase64Url(body) ?? new Uint8Array()));
     return [text];
   });
   const space = newSpace();
@@ -96,7 +97,7 @@ test('[NET160] the server sees neither what is said nor who says it', async () =
   const words = utf8('\0Nothing for the server.');
   send(words);
   await until(() => messages().length === 1);
-  expect(seen.filter(text => text.includes('"frame"')).length).toBeGreaterThanOrEqual(7);
+  expect(seen.filter(text => text.includes('"frame"')).length).toBeGreaterThanOrEqual(5);
   for (const secret of [words, identity.deviceKey]) expect(seen.join()).not.toContain(toHex(secret));
 });
 
@@ -121,7 +122,11 @@ test.each([
     );
     await until(isUp);
     isDue = true;
-    for (const number of [1, 2, 3]) send(new Uint8Array(number === 2 ? 1000 : 2).fill(number, 1));
+    for (const number of [1, 2, 3]) {
+      send(new Uint8Array(number === 2 ? 1000 : 2).fill(number, 1));
+      // What is sent in one turn leaves together.
+      await Promise.resolve();
+    }
     await until(() => downs().length > 0 && isUp());
     send(Uint8Array.of(0, 4));
     await until(() => messages().at(-1)?.[1] === 4);
@@ -136,10 +141,12 @@ test('[NET162] the proofs cover both public keys, and a key of small order gives
     await KeyExchange.begin(),
     await KeyExchange.begin(),
   ];
-  const [atAna, atBo] = [await ana.finish(bo.share, true), await bo.finish(ana.share, false)];
+  const secret = Promise.resolve(newSpace().authentication);
+  const atAna = await ana.finish(bo.publicKey, true, secret);
+  const atBo = await bo.finish(ana.publicKey, false, secret);
   expect([atAna.local, atAna.remote]).toEqual([atBo.remote, atBo.local]);
-  expect((await ana.finish(between.share, true)).remote).not.toEqual(atBo.local);
-  await expect(ana.finish('00'.repeat(32), true)).rejects.toThrow();
+  expect((await ana.finish(between.publicKey, true, secret)).remote).not.toEqual(atBo.local);
+  await expect(ana.finish(new Uint8Array(32), true, secret)).rejects.toThrow();
 });
 
 test('[NET162] an end with the key for signals, but without the secret, gets no link', async () => {
@@ -147,7 +154,7 @@ test('[NET162] an end with the key for signals, but without the secret, gets no 
   const stranger = await newIdentity(space, { authentication: newSpace().authentication });
   const at = index([server]);
   const { route } = watched(await openEnd(at, space, 1), await openEnd(at, space, 2, stranger));
-  await until(() => counted('handshake: wrong-mac') > 0);
+  await until(() => counted('tunnel: offer') > 0);
   expect(route()).toBeUndefined();
 });
 
@@ -174,14 +181,14 @@ test(
 );
 
 test(
-  '[NET165] a server that relays nothing is named as the reason, and another one is used',
+  '[NET165] a server that relays nothing gets no frame, and another one is used',
   { tags: 'rest' },
   async () => {
     const off = await harness.started({ withoutRelay: true });
     const { route } = await pair(index([off]));
-    await until(() => counted('relay: relay-off') > 0);
-    expect(route()).toBeUndefined();
+    await until(() => counted('dial: no WebRTC') > 0);
     await until((await pair(index([off, server]))).isUp);
+    expect([route(), off.metrics.get('refused', 'relay-off')]).toEqual([undefined, 0]);
     const { signal } = new AbortController();
     const probed = (url: string) => probeRelay({ url, openSocket: nodePlatform.openSocket, signal });
     expect([await probed(urlOf(off)), await probed(urlOf(server))]).toEqual(['off', 'on']);
@@ -201,13 +208,94 @@ test('[NET165] when the server of a link goes, the link comes back through the o
   expect(both.map(({ metrics }) => metrics.get('frames') > 0)).toEqual([true, true]);
 });
 
-test('[NET166] the code of the relay is asked for again if it did not load', { tags: 'rest' }, async () => {
-  let asked = 0;
-  const at = index([server]);
-  const load = () =>
-    asked++ === 0 ? Promise.reject(new Error('offline')) : Promise.resolve(relayInThread(nodePlatform));
-  await until((await pair({ ...at, relay: { load, patienceMs: 0 } })).isUp);
-  expect([counted('relay did not load'), asked]).toEqual([1, 3]);
+test.each([
+  ['carries everything', false],
+  ['stops carrying at that moment', true],
+])(
+  '[NET164] a direct link takes over, and no message is lost, repeated or late, with a server that %s',
+  async (_, stops) => {
+    let isCarried = true;
+    let frames = 0;
+    const at = index([server], text => {
+      if (!text.includes('"frame"')) return [text];
+      frames++;
+      return isCarried ? [text] : [];
+    });
+    let held: (() => void)[] | undefined = [];
+    const makePeer: Platform['makePeer'] = options => {
+      const peer = nodePlatform.makePeer(options);
+      const signal = peer.signal.bind(peer);
+      peer.signal = data => {
+        if (held === undefined) signal(data);
+        else held.push(() => signal(data));
+      };
+      return peer;
+    };
+    const { left, right } = await openPair({ ...at, platform: { ...at.platform, makePeer } });
+    const sides = [watched(left, right), watched(right, left)];
+    await until(sides[0]!.isUp);
+    let sent = 0;
+    const sendOne = (): void => {
+      const message = new Uint8Array(sent % 7 === 0 ? 40_000 : 10);
+      new DataView(message.buffer).setUint32(0, sent++);
+      for (const { send } of sides) expect(send(message).ok).toBe(true);
+    };
+    await until(() => (sendOne(), sent >= 20 && held!.length > 0));
+    isCarried = !stops;
+    const signals = held;
+    held = undefined;
+    for (const signal of signals) signal();
+    await until(() => (sent < 300 && sendOne(), sides.every(({ route }) => route() === 'direct')));
+    const framesBefore = frames;
+    sendOne();
+    await until(() => sides.every(({ messages }) => messages().length >= sent));
+    for (const { messages, downs } of sides) {
+      const numbers = messages().map(bytes => new DataView(bytes.buffer, bytes.byteOffset).getUint32(0));
+      expect([numbers, downs()]).toEqual([[...Array(sent).keys()], []]);
+    }
+    expect(frames).toBe(framesBefore);
+  },
+);
+
+test(
+  '[NET174] at first the server carries a bounded amount, and then the rest',
+  { tags: 'rest' },
+  async () => {
+    const { isUp, send, messages } = await pair(index([server]));
+    const beganMs = performance.now();
+    await until(isUp);
+    const { bytes, bytesPerMs, forMs } = firstAllowance;
+    for (let count = 0; count < 100; count++) send(new Uint8Array(10_000));
+    await until(() => {
+      if (performance.now() - beganMs < forMs)
+        expect(10_000 * messages().length).toBeLessThanOrEqual(bytes + bytesPerMs * forMs);
+      return messages().length === 100;
+    });
+  },
+);
+
+test('[NET175] a device that returns opens one tunnel, and the others once that one is up', async () => {
+  const space = newSpace();
+  const others = await Promise.all([1, 2, 3, 4].map(seed => openEnd(index([server]), space, seed)));
+  const steps: string[] = [];
+  const at = index([server], text => {
+    const message = decodeTunnelMessage((JSON.parse(text) as { body?: string }).body ?? '');
+    if (text.includes('"frame"') && message.ok && message.value.type === 'answer') steps.push('answer');
+    return [text];
+  });
+  const returning = await openEnd(at, space, 5);
+  returning.transport.subscribe(({ type }) => type === 'link-up' && steps.push('up'));
+  ends.push(...others, returning);
+  for (const end of others) end.setOnline(true);
+  const isLinked = (end: MeshEnd) =>
+    others.every(other => other === end || end.transport.routeOf(other.transport.self));
+  await until(() => others.every(isLinked));
+  // The clock stands, so that a busy machine does not end the wait for the first link.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now());
+  onTestFinished(() => clock.mockRestore());
+  returning.setOnline(true);
+  await until(() => isLinked(returning));
+  expect(steps.slice(0, 3)).toEqual(['answer', 'up', 'answer']);
 });
 
 test('TURN over TCP or TLS is never contacted: one warning says so, and the relay carries the link', async () => {
@@ -226,7 +314,7 @@ test('TURN over TCP or TLS is never contacted: one warning says so, and the rela
   const makePeer: Platform['makePeer'] = options =>
     nodePlatform.makePeer({ ...options, config: { iceServers, iceTransportPolicy: 'relay' } });
   const { isUp, route } = await pair({ ...index([server]), platform: { ...nodePlatform, makePeer } });
-  await until(isUp);
+  await until(() => isUp() && warn.mock.calls.length > 0);
   expect(route()).toBe('relayed');
   expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(address), { code: 'PEERLOOM_TURN' });
   expect(contacted).not.toHaveBeenCalled();

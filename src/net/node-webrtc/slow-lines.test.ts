@@ -4,7 +4,6 @@ import { defaultLimits } from '../../../signaling-server/limits/limits.mjs';
 import { Rooms, type Occupant } from '../../../signaling-server/rooms.ts';
 import { decodeClientMessage, encodeServerMessage, type ServerMessage } from '../signaling.ts';
 import { openEnd, type MeetingPlace, type MeshEnd } from '../webrtc/mesh-end.testing.ts';
-import { relayInThread } from '../webrtc/relay/in-thread.ts';
 import { newSpace } from '../webrtc/space.testing.ts';
 import { relayPlatform } from './relay-platform.ts';
 
@@ -77,7 +76,7 @@ function placeBehind(line: Line, rooms: Rooms): MeetingPlace {
     platform: { ...relayPlatform, openSocket },
     // Round trips are remembered by address.
     signalingUrls: [`ws://${crypto.randomUUID()}.test/signal`],
-    relay: { load: () => Promise.resolve(relayInThread({ openSocket })) },
+    mayRelay: true,
   };
 }
 
@@ -109,6 +108,16 @@ test.each([
     expect(events).toEqual(['link-up']);
   },
 );
+
+test('[NET176] an end that returns has a link and its first message five round trips after it opened its socket', async () => {
+  const events = await meet({ roundTripMs: 5000 }, 'dials');
+  const [slow, fast] = ends.map(({ transport }) => transport);
+  fast!.subscribe(({ type }) => type === 'link-up' && fast!.send(slow!.self, 'data', Uint8Array.of(0)));
+  slow!.subscribe(({ type }) => type === 'message' && events.push(type));
+  // Three for the socket, one to join and get the offer, and one for the proofs. The test's clock adds a step to each.
+  await pass(5 * 5000 + 2500);
+  expect(events).toEqual(['link-up', 'message']);
+});
 
 test('[NET170] a link comes back after a fast line has turned slow', async () => {
   const line = { roundTripMs: 20 };

@@ -1,12 +1,14 @@
 /**
  * What lies under a proven link: two lanes to one peer that nobody else can read. WebRTC's channels
- * are one (peer-link.ts), and a tunnel through the signaling server is another (relay/).
+ * are one (peer-link.ts), and a tunnel is another (tunnel/).
  */
 import type { Crypto } from '../../base/ports.ts';
 import type { Lane } from '../transport.ts';
 import type { Binding } from './channel-binding.ts';
 
 export interface CarrierEvents {
+  /** For a carrier that sends our hello itself, before it is open. */
+  readonly takeHello: () => Promise<Uint8Array>;
   readonly open: () => void;
   readonly frame: (lane: Lane, frame: Uint8Array) => void;
   readonly drained: () => void;

@@ -1,8 +1,7 @@
 /**
- * Makes the links of a mesh, and keeps at most one open to each peer. A direct link is dialled
- * (../dialer.ts), answered, or made from two texts (pasted-links.ts). Where none comes about, one
- * through the server stands in until it does (relayed-links.ts), or between tabs a local one (local-links.ts). A link of any kind is up only
- * after the handshake (proven-link.ts).
+ * Makes the links of a mesh, at most one to each peer. A link begins as a tunnel (tunnel/) where there is a pipe.
+ * A direct connection is dialled (../dialer.ts), answered, or made from two texts (pasted-links.ts), and takes
+ * over from the tunnel. Each is used only after its own handshake (proven-link.ts).
  */
 import { toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -10,24 +9,29 @@ import { linksMax } from '../../base/limits.ts';
 import type { Counters } from '../../base/trace.ts';
 import type { Dialer, DialStep } from '../dialer.ts';
 import { anyone } from '../anyone.ts';
-import { askToDial, isKeyShare, readSignalData, type Signal } from '../signals.ts';
+import { askToDial, readSignalData, type Signal } from '../signals.ts';
 import type { Lane, LinkId } from '../transport.ts';
 import type { Carrier, CarrierEvents } from './carrier.ts';
 import type { MeshConfig } from './mesh-config.ts';
 import type { DirectLink, Attempt, PastedLinks } from './pasted-links.ts';
 import { PeerLink } from './peer-link.ts';
 import { ProvenLink, type ProvenLinkEvents } from './proven-link.ts';
-import type { RelayedCarrier } from './relay/relayed-carrier.ts';
-import { RelayedLinks, type RelayedLink } from './relayed-links.ts';
 import type { Room } from './room.ts';
-import { LocalLinks } from './local-links.ts';
+import { LocalRoom } from './local-room.ts';
+import { decodeResent } from './tunnel/messages.ts';
+import type { Tunnel } from './tunnel/tunnel.ts';
+import { Tunnels, type TunnelLink } from './tunnel/tunnels.ts';
 
 /** `slowed`: relayed, and held up by the server's limits. `local`: to a tab of this browser. */
 export type Route = 'direct' | 'relayed' | 'slowed' | 'local';
 
+/** If a server answers and does not list a tab of this browser after this, that tab has no server. */
+const listedWithinMs = 3_000;
+
 export interface ConnectionEvents {
   readonly up: (peer: LinkId, replicaId: ReplicaId) => void;
   readonly down: (peer: LinkId, reason: string) => void;
+  readonly rerouted: (peer: LinkId) => void;
   readonly frame: (peer: LinkId, lane: Lane, frame: Uint8Array) => void;
   readonly drained: (peer: LinkId) => void;
   /** A peer has asked to be dialled, which should not wait for the next tick. */
@@ -37,6 +41,7 @@ export interface ConnectionEvents {
 
 export class Connections {
   readonly pasted: PastedLinks | undefined;
+  readonly tunnels: Tunnels;
   readonly #config: MeshConfig;
   readonly #dialer: Dialer;
   readonly #room: Room;
@@ -44,8 +49,7 @@ export class Connections {
   readonly #events: ConnectionEvents;
   /** Direct links, and attempts at them. */
   readonly #links = new Map<LinkId, DirectLink>();
-  readonly #relayed: RelayedLinks;
-  readonly #local: LocalLinks | undefined;
+  readonly #local: LocalRoom | undefined;
 
   constructor(
     config: MeshConfig,
@@ -71,39 +75,26 @@ export class Connections {
       nowMs: () => performance.now(),
       note: events.note,
     });
-    const standIn = {
+    this.tunnels = new Tunnels({
       self,
-      topic: config.topic,
+      secret: Promise.resolve(config.identity).then(({ authentication }) => authentication),
       random: config.random,
-      dialDirect: (peer: LinkId) => this.#dialer.wanted(peer, performance.now()),
-      refused: (reason: string) => this.#refusals.add(reason),
-    };
-    this.#relayed = new RelayedLinks(config.relay, {
-      ...standIn,
-      serversOf: peer =>
-        this.#hasDirectLink(peer) || this.#local?.room.has(peer) === true
-          ? []
-          : this.#room.meetingPoints.servers(peer),
-      signal: (peer, dial, data) => {
-        this.#room.sendSignal(peer, { dial, data });
-      },
-      prove: (peer, make) => this.#makeRelayed(peer, make),
+      pipeTo: peer => this.#local?.pipeTo(peer) ?? room.pipeTo(peer),
+      hasDirectLink: peer => this.#hasDirectLink(peer),
+      hasAnyLink: () => this.peers().some(peer => this.open(peer) !== undefined),
+      isCrowd: () => dialer.isCrowd,
+      prove: (peer, make, timeouts) => this.#makeTunnel(peer, make, timeouts),
+      dialDirect: peer => dialer.wanted(peer, performance.now()),
+      refused: reason => refusals.add(reason),
     });
     if (config.hasLocalLinks !== true) return;
-    this.#local = new LocalLinks({
-      ...standIn,
-      hasDirectLink: peer => this.#hasDirectLink(peer),
-      directWayTo: peer => {
-        if (room.hasOtherVersion(peer)) return 'unwanted';
-        if (!room.meetingPoints.mayAnswer) return 'none';
-        return room.meetingPoints.has(peer) && !dialer.unreached().includes(peer) ? 'unwanted' : 'dialling';
-      },
-      prove: (peer, make) => this.#makeLocal(peer, make),
+    this.#local = new LocalRoom(config.topic, self, {
       present: peer => {
         room.setLocal(peer, true);
         events.hurried();
       },
       absent: peer => room.setLocal(peer, false),
+      frame: (from, pipe, body) => this.tunnels.received(from, pipe, body),
     });
   }
 
@@ -113,32 +104,37 @@ export class Connections {
 
   /** Whether tabs of this browser are met. */
   setLocal(isOn: boolean): void {
-    this.#local?.room.setOn(isOn);
+    this.#local?.setOn(isOn);
   }
   /** The browser is offline, so direct links carry nothing. Those to its own tabs give way to local ones. */
   preferLocal(): void {
-    for (const peer of this.#local?.room.peers() ?? []) this.#links.get(peer)?.close('offline');
+    for (const peer of this.#local?.peers() ?? []) this.#links.get(peer)?.close('offline');
   }
 
   /** Peers with which there is a link or an attempt, of any kind. */
   peers(): LinkId[] {
-    return [...this.#links.keys(), ...this.#relayed.peers(), ...(this.#local?.links.peers() ?? [])];
+    return [...new Set([...this.#links.keys(), ...this.tunnels.peers()])];
   }
 
   routeOf(linkId: LinkId): Route | undefined {
-    if (this.#local?.links.get(linkId)?.isOpen === true) return 'local';
-    const relayed = this.#relayed.get(linkId);
-    if (relayed?.isOpen === true) return relayed.carrier.isSlowed ? 'slowed' : 'relayed';
+    const tunnel = this.tunnels.get(linkId);
+    if (tunnel?.isOpen === true) return tunnel.carrier.isSlowed ? 'slowed' : tunnel.carrier.pipe.route;
     return this.open(linkId) && 'direct';
   }
 
-  /** Dials whom it is time to dial, directly or through the server. */
+  /** Dials whom it is time to dial, directly or through a tunnel. */
   dialDue(nowMs: number): void {
     this.pasted?.tick();
     if (this.#room.isOnline) for (const step of this.#dialer.due(nowMs)) this.#execute(step);
-    const unreached = this.#dialer.unreached().filter(peer => this.#links.get(peer)?.carrier.hasWay !== true);
-    this.#relayed.tick(nowMs, unreached);
     this.#local?.tick(nowMs);
+    this.tunnels.tick(nowMs, new Set([...this.#dialer.unreached(), ...this.#tabsWithoutServer(nowMs)]));
+  }
+
+  /** The dialer knows nothing of these, and all of them are linked. */
+  #tabsWithoutServer(nowMs: number): LinkId[] {
+    const { meetingPoints } = this.#room;
+    const tabs = this.#local?.peers(meetingPoints.mayAnswer ? nowMs - listedWithinMs : Infinity) ?? [];
+    return tabs.filter(peer => !meetingPoints.has(peer) && !this.#room.hasOtherVersion(peer));
   }
 
   tick(nowMs: number): void {
@@ -147,7 +143,7 @@ export class Connections {
 
   close(): void {
     this.pasted?.close();
-    this.#relayed.close();
+    this.tunnels.close();
     this.#local?.close();
     for (const link of [...this.#links.values()]) link.close('closed');
   }
@@ -194,10 +190,6 @@ export class Connections {
       this.#events.note(from, data.text);
       return;
     }
-    if (isKeyShare(data)) {
-      this.#relayed.signal(from, dial, data);
-      return;
-    }
     if (data.type === 'offer' && this.#links.get(from)?.carrier.dial !== dial) {
       if (!this.#links.has(from) && this.#links.size >= linksMax) {
         this.#refusals.add('signal: crowd');
@@ -208,23 +200,17 @@ export class Connections {
     const link = this.#links.get(from)?.carrier;
     const refused = link?.dial === dial ? link.signal(data) : 'stale';
     if (refused !== undefined) this.#refusals.add(`signal: ${refused}`);
-    else if (data.type === 'answer') {
-      this.#dialer.answered(from, performance.now());
-      this.#relayed.answered(from, performance.now());
-    }
+    else if (data.type === 'answer') this.#dialer.answered(from, performance.now());
   }
 
-  /** The link that is up. There is at most one, since a direct link ends any other. */
-  open(peer: LinkId): DirectLink | RelayedLink | undefined {
-    return [this.#local?.links.get(peer), this.#relayed.get(peer), this.#links.get(peer)].find(
-      link => link?.isOpen,
-    );
+  /** What carries the link that is up. There is at most one, since a direct link takes over from a tunnel. */
+  open(peer: LinkId): DirectLink | TunnelLink | undefined {
+    return [this.tunnels.get(peer), this.#links.get(peer)].find(link => link?.isOpen);
   }
 
   /** Ends the link to this peer, and every attempt. */
   end(peer: LinkId, reason: string): void {
-    this.#local?.links.get(peer)?.close(reason);
-    this.#relayed.get(peer)?.close(reason);
+    this.tunnels.get(peer)?.close(reason);
     this.#links.get(peer)?.close(reason);
   }
 
@@ -255,18 +241,28 @@ export class Connections {
     const { dial, initiator } = attempt;
     const { makePeer } = this.#config.platform;
     const config = { dial, initiator, iceServers: this.#room.meetingPoints.iceServers(), makePeer };
-    const link = this.#prove(attempt, events => new PeerLink(config, { ...events, signal }), {
-      up: () => {
+    const make = (events: CarrierEvents) => new PeerLink(config, { ...events, signal });
+    const link = this.#prove(attempt, make, this.#dialer.timeoutsOf(attempt.peer), {
+      up: replicaId => {
         this.#dialer.opened(attempt.peer);
-        this.#relayed.get(attempt.peer)?.close('direct');
-        this.#local?.links.get(attempt.peer)?.close('direct');
+        this.#takeOver(attempt.peer, link, replicaId);
+      },
+      frame: (lane, frame) => {
+        const resent = decodeResent(frame);
+        const tunnel = this.tunnels.get(attempt.peer)?.carrier;
+        // If the tunnel never came up at this end, it has delivered nothing.
+        if (resent === undefined || tunnel === undefined)
+          this.#events.frame(attempt.peer, lane, resent?.frame ?? frame);
+        else tunnel.deliver(resent);
       },
       closed: reason => {
         if (this.#links.get(attempt.peer) !== link) return;
         this.#links.delete(attempt.peer);
         this.#room.reroute(attempt.peer);
         this.#dialer.closed(attempt.peer, this.#room.isWanted(attempt.peer), performance.now());
-        if (reason !== undefined) this.#events.down(attempt.peer, reason);
+        if (reason === undefined) return;
+        this.tunnels.get(attempt.peer)?.close(reason);
+        this.#events.down(attempt.peer, reason);
       },
     });
     // The outbox is handed over once, and under a name. An end whose name is not known yet sends
@@ -275,18 +271,33 @@ export class Connections {
     return link;
   }
 
-  #makeRelayed(peer: LinkId, make: (events: CarrierEvents) => RelayedCarrier): RelayedLink {
-    const { outbox } = this.#config;
-    const link = this.#prove({ peer }, make, {
-      up: () => outbox.divert?.(peer, link.carrier.lendOutbox()),
+  /** A direct connection has passed its handshake. If a tunnel to the same replica is up, its link goes on. */
+  #takeOver(peer: LinkId, direct: DirectLink, replicaId: ReplicaId): void {
+    const tunnel = this.tunnels.get(peer);
+    if (tunnel?.isOpen === true && tunnel.peer?.replicaId === replicaId) {
+      tunnel.carrier.moveTo(direct.carrier.queue);
+      this.#events.rerouted(peer);
+    } else {
+      tunnel?.close('direct');
+      this.#up(peer, replicaId);
+    }
+  }
+
+  #up(peer: LinkId, replicaId: ReplicaId): void {
+    this.#events.up(peer, replicaId);
+    this.tunnels.answerDue(performance.now());
+  }
+
+  #makeTunnel(peer: LinkId, make: (events: CarrierEvents) => Tunnel, timeouts: number): TunnelLink {
+    const link = this.#prove({ peer }, make, timeouts, {
+      up: replicaId => this.#up(peer, replicaId),
+      frame: (lane, frame) => this.#events.frame(peer, lane, frame),
       closed: reason => {
-        this.#relayed.ended(peer, reason !== undefined);
-        if (reason === undefined) return;
-        // What waits for the disk must not leave on a direct link that is not proven yet.
-        outbox.recall([peer]);
-        outbox.divert?.(peer, undefined);
-        if (this.#links.get(peer)?.isOpen !== true) {
-          // The network may be another one now, so dialling begins afresh, as after any link.
+        const wasTheLink = reason !== undefined && !link.carrier.hasMoved;
+        this.tunnels.ended(peer, wasTheLink);
+        if (!wasTheLink) return;
+        if (!this.#hasDirectLink(peer)) {
+          // The other end may have moved already, and must not go on alone. And the network may be another one now.
           this.giveUp(peer, reason);
           this.#dialer.opened(peer);
           this.#dialer.closed(peer, this.#room.isWanted(peer), performance.now());
@@ -297,31 +308,21 @@ export class Connections {
     return link;
   }
 
-  /** The page sends everything on it: the commit Worker has no lane to another tab. */
-  #makeLocal(peer: LinkId, make: (events: CarrierEvents) => RelayedCarrier): RelayedLink {
-    return this.#prove({ peer }, make, {
-      up: () => this.#relayed.get(peer)?.close('direct'),
-      closed: reason => {
-        this.#local?.links.ended(peer, reason !== undefined);
-        if (reason !== undefined) this.#events.down(peer, reason);
-      },
-    });
-  }
-
-  /**
-   * `own.up` runs before the layer above is notified of the link. `own.closed` has no reason if it never did.
-   */
+  /** `own.closed` has no reason if it never was up. */
   #prove<Under extends Carrier>(
     attempt: Pick<Attempt, 'peer'>,
     make: (events: CarrierEvents) => Under,
-    own: { readonly up: () => void; readonly closed: (reason: string | undefined) => void },
+    timeouts: number,
+    own: Pick<ProvenLinkEvents, 'frame'> & {
+      readonly up: (replicaId: ReplicaId) => void;
+      readonly closed: (reason: string | undefined) => void;
+    },
   ): ProvenLink<Under> {
     let isUp = false;
     const events: ProvenLinkEvents = {
       open: ({ replicaId }) => {
-        own.up();
         isUp = true;
-        this.#events.up(attempt.peer, replicaId);
+        own.up(replicaId);
       },
       copied: () => {
         this.#room.copied(attempt.peer, true);
@@ -336,9 +337,7 @@ export class Connections {
       misreceipted: () => {
         this.#refusals.add('frame: receipt');
       },
-      frame: (lane, frame) => {
-        this.#events.frame(attempt.peer, lane, frame);
-      },
+      frame: own.frame,
       drained: () => {
         this.#events.drained(attempt.peer);
       },
@@ -346,6 +345,6 @@ export class Connections {
         own.closed(isUp ? reason : undefined);
       },
     };
-    return new ProvenLink(this.#config.identity, events, make, this.#dialer.timeoutsOf(attempt.peer));
+    return new ProvenLink(this.#config.identity, events, make, timeouts);
   }
 }

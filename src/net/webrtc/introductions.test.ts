@@ -44,6 +44,7 @@ async function enter(space: Space): Promise<End> {
       identity: await newIdentity(space),
       random: new SeededRandom(seed),
       seed,
+      withoutRelay: true,
       outbox: { adopt: () => undefined, recall: () => undefined },
     }),
   );

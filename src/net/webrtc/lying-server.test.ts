@@ -11,7 +11,7 @@ import { fingerprintOf } from '../handshake/fingerprint.ts';
 import { decodeHello, decodeProof, encodeProof } from '../handshake/messages.ts';
 import { transcriptOf, type Role, type Side } from '../handshake/transcript.ts';
 import { decodeClientMessage, encodeServerMessage, type ServerMessage } from '../signaling.ts';
-import { isKeyShare, type Signal, type SignalData } from '../signals.ts';
+import { type Signal, type SignalData } from '../signals.ts';
 import type { TransportEvent } from '../transport.ts';
 import { Mesh } from './mesh.ts';
 import { browserPlatform } from './platform.ts';
@@ -49,7 +49,7 @@ class LyingServer {
     this.#work = this.#work
       .then(async () => {
         const opened = await this.#signals.open(from, to, body);
-        if (!opened.ok || opened.signal.data === 'dial-me' || isKeyShare(opened.signal.data)) return;
+        if (!opened.ok || opened.signal.data === 'dial-me') return;
         const { dial, data } = opened.signal;
         if (data.type === 'note') return;
         if (data.type === 'offer') await this.#intercept(from, to, dial);
@@ -199,6 +199,7 @@ async function meshIn(space: Space, seed: number): Promise<{ mesh: Mesh; heard: 
     identity: await newIdentity(space),
     random: new SeededRandom(seed),
     seed,
+    withoutRelay: true,
     outbox: { adopt: () => undefined, recall: () => undefined },
   });
   const heard: TransportEvent[] = [];

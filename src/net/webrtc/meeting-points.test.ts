@@ -43,7 +43,7 @@ beforeEach(() => {
     },
     {
       state: state => told.push(state),
-      present: who => told.push(`present ${who.slice(0, 2)}`),
+      present: peers => told.push(...peers.map(who => `present ${who.slice(0, 2)}`)),
       absent: who => told.push(`absent ${who.slice(0, 2)}`),
       signal: (from, body) => told.push(`signal ${from.slice(0, 2)} ${body}`),
       refused: reason => told.push(reason),

@@ -14,6 +14,7 @@ import type { ServerMessage } from '../signaling.ts';
 import type { LinkId, SignalingState } from '../transport.ts';
 import type { Platform } from './platform.ts';
 import { SignalingClient } from './signaling-client.ts';
+import type { Pipe } from './tunnel/pipe.ts';
 
 export interface MeetingPointsConfig {
   /** WebSocket addresses of signaling servers, the preferred ones first. */
@@ -27,10 +28,11 @@ export interface MeetingPointsConfig {
 export interface MeetingPointsEvents {
   /** The state of all servers together: connected if one is. Called when it changes. */
   readonly state: (state: SignalingState) => void;
-  readonly present: (peer: LinkId) => void;
+  readonly present: (peers: readonly LinkId[]) => void;
   /** The peer is no longer in any of the rooms. */
   readonly absent: (peer: LinkId) => void;
   readonly signal: (from: LinkId, body: string) => void;
+  readonly frame?: (from: LinkId, pipe: Pipe, body: string) => void;
   /** A server refused us, or sent something that is not in the protocol. */
   readonly refused: (reason: string) => void;
 }
@@ -38,8 +40,11 @@ export interface MeetingPointsEvents {
 interface Point {
   readonly url: string;
   readonly client: SignalingClient;
-  readonly room: Set<LinkId>;
+  readonly room: Map<LinkId, Pipe>;
   state: SignalingState;
+  /** False if the server has said so on this socket. */
+  isRelaying: boolean;
+  pausedUntilMs: number;
   iceServers: readonly IceServer[];
 }
 
@@ -96,11 +101,14 @@ export class MeetingPoints {
     return this.#points.some(({ room }) => room.has(peer));
   }
 
-  /** The addresses of the servers that answer; with `peer`, of those where it is too. */
-  servers(peer?: LinkId): string[] {
-    return this.#points
-      .filter(({ state, room }) => (peer === undefined ? state === 'connected' : room.has(peer)))
-      .map(({ url }) => url);
+  /** The addresses of the servers that answer. */
+  servers(): string[] {
+    return this.#points.filter(({ state }) => state === 'connected').map(({ url }) => url);
+  }
+
+  /** Through the first server that has the peer, and relays. */
+  pipeTo(peer: LinkId): Pipe | undefined {
+    return this.#points.find(({ room, isRelaying }) => isRelaying && room.has(peer))?.room.get(peer);
   }
 
   /** Ignores this peer from now on, whatever the servers still report about it. */
@@ -129,7 +137,10 @@ export class MeetingPoints {
       {
         refused: this.#events.refused,
         state: state => {
-          if (state !== 'connected') point.room.clear();
+          if (state !== 'connected') {
+            point.room.clear();
+            point.isRelaying = true;
+          }
           const isNews = state !== point.state;
           point.state = state;
           if (isNews) this.#choose();
@@ -139,7 +150,15 @@ export class MeetingPoints {
         },
       },
     );
-    const point: Point = { url, client, room: new Set(), state: 'off', iceServers: [] };
+    const point: Point = {
+      url,
+      client,
+      room: new Map(),
+      state: 'off',
+      isRelaying: true,
+      pausedUntilMs: -Infinity,
+      iceServers: [],
+    };
     return point;
   }
 
@@ -166,10 +185,11 @@ export class MeetingPoints {
         break;
       case 'welcome':
         point.room.clear();
-        for (const peer of message.peers) this.#present(point, peer);
+        for (const peer of message.peers) this.#enter(point, peer, false);
+        this.#events.present(message.peers);
         break;
       case 'joined':
-        this.#present(point, message.peer);
+        if (this.#enter(point, message.peer, true)) this.#events.present([message.peer]);
         break;
       case 'left':
         point.room.delete(message.peer);
@@ -178,23 +198,42 @@ export class MeetingPoints {
       case 'signal':
         this.#events.signal(message.from, message.body);
         break;
-      case 'refused':
-        this.#events.refused(`signaling refused: ${message.reason}`);
+      case 'frame': {
+        const pipe = point.room.get(message.from);
+        if (pipe !== undefined) this.#events.frame?.(message.from, pipe, message.body);
         break;
-      case 'frame':
+      }
       case 'pause':
+        point.pausedUntilMs = performance.now() + message.forMs;
+        break;
+      case 'refused':
+        if (message.reason === 'relay-off') point.isRelaying = false;
+        else this.#events.refused(`signaling refused: ${message.reason}`);
+        if (message.reason === 'relay-full')
+          point.pausedUntilMs = performance.now() + (message.retryAfterMs ?? 0);
+        break;
       case 'pong':
         break;
     }
   }
 
-  #present(point: Point, peer: LinkId): void {
+  /** False if the room is full. */
+  #enter(point: Point, to: LinkId, wereWeFirst: boolean): boolean {
     if (point.room.size >= roomPeersMax) {
       this.#events.refused('signaling: crowd');
-      return;
+      return false;
     }
-    point.room.add(peer);
-    this.#events.present(peer);
+    const pipe: Pipe = {
+      route: 'relayed',
+      offersFirst: wereWeFirst,
+      isOpen: () => point.room.get(to) === pipe,
+      pausedUntilMs: () => point.pausedUntilMs,
+      send: body => {
+        if (pipe.isOpen()) point.client.send({ type: 'frame', to, body });
+      },
+    };
+    point.room.set(to, pipe);
+    return true;
   }
 
   #notifyState(): void {

@@ -3,7 +3,6 @@ import type { Random } from '../../base/ports.ts';
 import type { LinkId } from '../transport.ts';
 import type { Platform } from './platform.ts';
 import type { LinkIdentity } from './proven-link.ts';
-import type { RelayConfig } from './relayed-links.ts';
 import type { EncryptedSignals } from './encrypted-signals.ts';
 import type { PastedLinks, PastedPorts } from './pasted-links.ts';
 
@@ -24,8 +23,8 @@ export interface MeshConfig {
   readonly outbox: OutboxCarrier;
   /** A session in the room sends access lists, or asks for them. */
   readonly note?: (from: LinkId, text: string) => void;
-  /** Without it no link goes through the server. */
-  readonly relay?: RelayConfig;
+  /** No link goes through the server. Only tests of direct links set it. */
+  readonly withoutRelay?: boolean;
   /** Links tabs of one browser without a server. Set it in a page. */
   readonly hasLocalLinks?: boolean;
   /** Without it no link can be made from pasted texts. */
@@ -44,8 +43,6 @@ export interface OutboxCarrier {
    * transfer the channel in the same turn or leave it. Undefined if the link is gone.
    */
   adopt(linkId: LinkId, lend: () => RTCDataChannel | undefined): void;
-  /** A relayed link's outbox lane leads to this port, until it is called without one. */
-  divert?(linkId: LinkId, port: MessagePort | undefined): void;
   /** These links were switched off: do not send what has not left yet. */
   recall(linkIds: readonly LinkId[]): void;
 }

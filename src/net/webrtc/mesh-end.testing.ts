@@ -2,6 +2,7 @@
  * One end of a mesh on real connections, with the controls that the transport's contract needs, in a page and
  * in Node.
  */
+import { vi } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import type { LinkId } from '../transport.ts';
 import type { TransportEnd } from '../transport-suite.ts';
@@ -9,15 +10,16 @@ import { Mesh } from './mesh.ts';
 import { OutboxLane } from './outbox-lane.ts';
 import type { Platform } from './platform.ts';
 import type { LinkIdentity } from './proven-link.ts';
-import type { RelayConfig } from './relayed-links.ts';
 import { EncryptedSignals } from './encrypted-signals.ts';
+import { Tunnel } from './tunnel/tunnel.ts';
 import { newIdentity, newSpace, type Space } from './space.testing.ts';
 
 /** The signaling servers and the platform of the two ends. */
 export interface MeetingPlace {
   readonly platform: Platform;
   readonly signalingUrls: readonly string[];
-  readonly relay?: RelayConfig;
+  /** Otherwise links are direct from the start. */
+  readonly mayRelay?: true;
 }
 
 export class MeshEnd implements TransportEnd {
@@ -39,6 +41,7 @@ export class MeshEnd implements TransportEnd {
   ) {
     this.transport = new Mesh({
       ...index,
+      withoutRelay: index.mayRelay !== true,
       topic,
       signals,
       identity,
@@ -49,7 +52,6 @@ export class MeshEnd implements TransportEnd {
           this.#lenders.set(linkId, lend);
           if (!this.borrowsLate) this.borrow(linkId);
         },
-        divert: (linkId, port) => this.outbox.divert(linkId, port),
         recall: linkIds => this.recalled.push(...linkIds),
       },
     });
@@ -71,8 +73,16 @@ export class MeshEnd implements TransportEnd {
     this.transport.setLink(linkId, on);
   }
   sendRaw(linkId: LinkId, frame: Uint8Array): void {
-    if (this.transport.routeOf(linkId) === 'relayed') this.outbox.send(linkId, frame);
-    else this.#channels.get(linkId)?.send(frame as Uint8Array<ArrayBuffer>);
+    if (this.transport.routeOf(linkId) !== 'relayed') {
+      this.#channels.get(linkId)?.send(frame as Uint8Array<ArrayBuffer>);
+      return;
+    }
+    // A tunnel has no outbox lane, so the frame takes the place of a message.
+    const send = vi.spyOn(Tunnel.prototype, 'send').mockImplementation(function (this: Tunnel) {
+      send.mockRestore();
+      return this.send('data', [frame]);
+    });
+    this.transport.send(linkId, 'data', Uint8Array.of(0));
   }
   /** Links whose channels were made, up or not. */
   channels(): LinkId[] {
@@ -108,5 +118,5 @@ export async function openPair(index: MeetingPlace) {
     left.transport.tick();
     right.transport.tick();
   };
-  return { left, right, pass };
+  return { left, right, pass, needsSocket: index.mayRelay === true };
 }

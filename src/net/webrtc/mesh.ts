@@ -21,7 +21,7 @@ import type { Lane, LinkId, SendResult, Transport, TransportEvent } from '../tra
 import { LinkCheck, socketAnswerMs } from '../link-check.ts';
 import { Connections, type Route } from './connections.ts';
 import type { MeshConfig } from './mesh-config.ts';
-import { Room } from './room.ts';
+import { directAfterMs, Room } from './room.ts';
 import type { PastedLinks } from './pasted-links.ts';
 
 export type { Route } from './connections.ts';
@@ -40,6 +40,7 @@ export class Mesh implements Transport {
   readonly #subscribers = new Listeners<[event: TransportEvent]>();
   readonly #check = new LinkCheck();
   #dueTimer: ReturnType<typeof setTimeout> | undefined;
+  #dialTimer: ReturnType<typeof setTimeout> | undefined;
   #isOnline = true;
   #isLocalOn = false;
   #closed = false;
@@ -66,12 +67,17 @@ export class Mesh implements Transport {
       },
       arrived: () => {
         this.tick();
+        clearTimeout(this.#dialTimer);
+        this.#dialTimer = setTimeout(() => this.tick(), directAfterMs + 1);
       },
       left: peer => {
         this.#connections.giveUp(peer, 'left');
       },
       signal: (from, signal) => {
         this.#connections.signal(from, signal);
+      },
+      frame: (from, pipe, body) => {
+        this.#connections.tunnels.received(from, pipe, body);
       },
       send: (linkId, bytes) => this.send(linkId, 'data', bytes),
     });
@@ -87,6 +93,9 @@ export class Mesh implements Transport {
         this.#check.received(peer, performance.now());
         this.#framed.arrived(peer, lane, frame, performance.now());
         this.#scheduleDue();
+      },
+      rerouted: linkId => {
+        this.#notify({ type: 'rerouted', linkId });
       },
       drained: linkId => {
         this.#notify({ type: 'drained', linkId });
@@ -117,10 +126,7 @@ export class Mesh implements Transport {
    * carry it.
    */
   isClear(linkId: LinkId): boolean {
-    const route = this.routeOf(linkId);
-    return (
-      this.#isOnline && (route === 'direct' || route === 'relayed') && this.conditioner.isClear(linkId, 'out')
-    );
+    return this.#isOnline && this.routeOf(linkId) === 'direct' && this.conditioner.isClear(linkId, 'out');
   }
 
   drop(linkId: LinkId, reason: string): void {
@@ -160,8 +166,10 @@ export class Mesh implements Transport {
 
   close(): void {
     this.#closed = true;
-    this.#room.close();
+    // The goodbyes of tunnels need the sockets.
     this.#connections.close();
+    this.#room.close();
+    clearTimeout(this.#dialTimer);
     clearTimeout(this.#dueTimer);
     this.#subscribers.clear();
   }

@@ -46,9 +46,11 @@ export class OldRoom {
         state: nothing,
         absent: session => void this.present.delete(session),
         refused: nothing,
-        present: session => {
-          this.present.add(session);
-          events.present(session);
+        present: sessions => {
+          for (const session of sessions) {
+            this.present.add(session);
+            events.present(session);
+          }
         },
         signal: (from, body) =>
           this.#inOrder(async signals => {

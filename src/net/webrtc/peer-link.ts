@@ -58,12 +58,12 @@ function put(channel: RTCDataChannel, bytes: Uint8Array): boolean {
 export class PeerLink implements Carrier {
   readonly dial: string;
   readonly initiator: boolean;
+  readonly queue: SendQueue;
   readonly #gate = new SignalGate();
   readonly #peer: SimplePeer.Instance & PeerInternals;
   readonly #control: RTCDataChannel;
   readonly #arriving: RTCDataChannel;
   readonly #events: PeerLinkEvents;
-  readonly #queue: SendQueue;
   readonly #receipts = new Receipts();
   #receipting = false;
   #open = false;
@@ -73,7 +73,7 @@ export class PeerLink implements Carrier {
     this.dial = dial;
     this.initiator = initiator;
     this.#events = events;
-    this.#queue = new SendQueue({
+    this.queue = new SendQueue({
       bufferedBytes: () => this.#peer._channel?.bufferedAmount ?? 0,
       put: frame => this.#peer._channel?.readyState === 'open' && put(this.#peer._channel, frame),
       drained: events.drained,
@@ -167,7 +167,7 @@ export class PeerLink implements Carrier {
   sendHandshake(bytes: Uint8Array<ArrayBuffer>): void {
     const channel = this.#peer._channel;
     if (channel?.readyState === 'open' && put(channel, bytes))
-      this.#queue.window.put(bytes.length, performance.now());
+      this.queue.window.put(bytes.length, performance.now());
   }
 
   up(): void {
@@ -175,7 +175,7 @@ export class PeerLink implements Carrier {
   }
 
   receipted(frame: Uint8Array): boolean {
-    return this.#queue.receipted(frame, performance.now());
+    return this.queue.receipted(frame, performance.now());
   }
 
   #opened(): void {
@@ -185,7 +185,7 @@ export class PeerLink implements Carrier {
     // Needed for an end that sends no receipts.
     channel.bufferedAmountLowThreshold = firstWindowBytes / 4;
     channel.addEventListener('bufferedamountlow', () => {
-      this.#queue.pump(performance.now());
+      this.queue.pump(performance.now());
     });
     this.#events.open();
   }
@@ -193,7 +193,7 @@ export class PeerLink implements Carrier {
   send(lane: Lane, frames: readonly Uint8Array[]): boolean {
     if (!this.isOpen) return false;
     if (lane === 'control') return this.#sendControl(frames);
-    return this.#queue.push(frames, performance.now());
+    return this.queue.push(frames, performance.now());
   }
 
   /** This lane may lose frames: what does not fit now is dropped rather than delayed. */
@@ -211,12 +211,12 @@ export class PeerLink implements Carrier {
 
   tick(): void {
     if (!this.isOpen) return;
-    this.#queue.pump(performance.now());
+    this.queue.pump(performance.now());
     this.#receipt(true);
   }
 
   discardQueue(): void {
-    this.#queue.discard();
+    this.queue.discard();
   }
 
   /**
@@ -225,7 +225,7 @@ export class PeerLink implements Carrier {
   close(reason: string): void {
     if (this.#closed) return;
     this.#closed = true;
-    this.#queue.close();
+    this.queue.close();
     this.#control.onmessage = null;
     this.#arriving.onmessage = null;
     this.#peer.destroy();

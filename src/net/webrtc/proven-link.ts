@@ -10,6 +10,7 @@ import type { Lane, OtherVersion } from '../transport.ts';
 import {
   Handshake,
   handshakeDeadline,
+  helloOf,
   type HandshakeEffect,
   type HandshakeInput,
   type HandshakeRefusal,
@@ -29,7 +30,7 @@ export interface LinkIdentity extends SpaceIdentity {
 
 export type LinkRefusal = HandshakeRefusal | BindingRefusal;
 
-export interface ProvenLinkEvents extends Omit<CarrierEvents, 'open'> {
+export interface ProvenLinkEvents extends Omit<CarrierEvents, 'open' | 'takeHello'> {
   /** Both ends are proven. */
   readonly open: (peer: ProvenPeer) => void;
   /** The other end has proven to be this very replica; `refused` or `closed` follows. */
@@ -42,7 +43,10 @@ export interface ProvenLinkEvents extends Omit<CarrierEvents, 'open'> {
   readonly misreceipted: () => void;
 }
 
-/** Closing a connection discards what it has not delivered, and the other end needs our hello to see who is older. */
+/**
+ * Closing a connection discards what it has not delivered. But the other end needs our hello to see who is
+ * older, and our proof to see that it is a copy.
+ */
 const lingerMs = 2000;
 
 export class ProvenLink<Under extends Carrier> {
@@ -54,12 +58,18 @@ export class ProvenLink<Under extends Carrier> {
   /** Exists once the channels are open. */
   #handshake: Handshake | undefined;
   #ended = false;
-  /** When to close a link that was refused for its version. */
-  #lingersUntilMs = Infinity;
-  #lane: Lane = 'data';
-  #early: Uint8Array | undefined;
+  readonly #nonce = crypto.getRandomValues(new Uint8Array(nonceBytes));
+  #isHelloTaken = false;
+  /** A link that was refused, and when to close it. */
+  #lingering: { readonly reason: LinkRefusal; readonly untilMs: number } | undefined;
+  readonly #early: Uint8Array[] = [];
+  /** Who the other end is, once the link is up. */
+  peer: ProvenPeer | undefined;
 
-  /** `make`: makes the carrier with these events, without waiting. `timeouts`: of earlier attempts with this peer. */
+  /**
+   * `make`: makes the carrier with these events, without waiting. `timeouts`: of earlier attempts with this peer.
+   * If that is infinite, the handshake has its longest deadline.
+   */
   constructor(
     identity: LinkIdentity | Promise<LinkIdentity>,
     events: ProvenLinkEvents,
@@ -71,12 +81,15 @@ export class ProvenLink<Under extends Carrier> {
     this.#events = events;
     this.carrier = make({
       ...events,
+      takeHello: async () => {
+        this.#isHelloTaken = true;
+        return helloOf(await identity, this.#nonce);
+      },
       open: () => {
         void this.#channelsOpen();
       },
       frame: (lane, bytes) => {
-        this.#lane = lane;
-        this.#step({ type: 'arrived', bytes });
+        this.#step({ type: 'arrived', lane, bytes });
       },
       closed: reason => {
         this.#ended = true;
@@ -105,8 +118,8 @@ export class ProvenLink<Under extends Carrier> {
    */
   tick(nowMs: number): void {
     this.carrier.tick();
-    if (nowMs >= this.#lingersUntilMs) this.carrier.close('refused: other-version');
-    else this.#step({ type: 'time', nowMs });
+    if (this.#lingering === undefined) this.#step({ type: 'time', nowMs });
+    else if (nowMs >= this.#lingering.untilMs) this.carrier.close(`refused: ${this.#lingering.reason}`);
   }
 
   async #channelsOpen(): Promise<void> {
@@ -119,15 +132,14 @@ export class ProvenLink<Under extends Carrier> {
     }
     this.#handshake = new Handshake(identity, {
       role: this.carrier.initiator ? 'dialler' : 'answerer',
-      nonce: crypto.getRandomValues(new Uint8Array(nonceBytes)),
+      nonce: this.#nonce,
       fingerprints: binding,
       nowMs: performance.now(),
       // Opening a carrier takes one round trip at least.
       timeoutMs: deadlineMs(handshakeDeadline, performance.now() - this.#madeMs, this.#timeouts),
     });
-    this.#run(this.#handshake.start());
-    if (this.#early !== undefined) this.#step({ type: 'arrived', bytes: this.#early });
-    this.#early = undefined;
+    if (!this.#isHelloTaken) this.#run(this.#handshake.start());
+    for (const bytes of this.#early.splice(0)) this.#step({ type: 'arrived', lane: 'data', bytes });
   }
 
   #step(input: HandshakeInput): void {
@@ -138,11 +150,12 @@ export class ProvenLink<Under extends Carrier> {
 
   /**
    * The channel may be open on the other side before we learn that it is open here. By then the other end can
-   * only have sent its hello.
+   * only have sent its hello, and its proof if it has our hello.
    */
   #hold(bytes: Uint8Array): void {
-    if (this.#early !== undefined || bytes.length > handshakeBytesMax) this.#refuse('early-frame');
-    else this.#early = bytes.slice();
+    const most = this.#isHelloTaken ? 2 : 1;
+    if (this.#early.length >= most || bytes.length > handshakeBytesMax) this.#refuse('early-frame');
+    else this.#early.push(bytes.slice());
   }
 
   #run(effects: readonly HandshakeEffect[]): void {
@@ -164,12 +177,15 @@ export class ProvenLink<Under extends Carrier> {
           this.#events.otherVersion(effect.peer);
           break;
         case 'up':
+          this.peer = effect.peer;
           this.carrier.up();
           this.#events.open(effect.peer);
+          // The first frames leave before the page draws the new link.
+          this.carrier.tick();
           break;
         case 'frame':
-          if (this.#lane === 'control' && isReceipt(effect.bytes)) this.#receipted(effect.bytes);
-          else this.#events.frame(this.#lane, effect.bytes);
+          if (effect.lane === 'control' && isReceipt(effect.bytes)) this.#receipted(effect.bytes);
+          else this.#events.frame(effect.lane, effect.bytes);
           break;
         case 'refuse':
           this.#refuse(effect.reason);
@@ -197,7 +213,8 @@ export class ProvenLink<Under extends Carrier> {
 
   #refuse(reason: LinkRefusal): void {
     this.#events.refused(reason);
-    if (reason === 'other-version') this.#lingersUntilMs = performance.now() + lingerMs;
+    if (reason === 'other-version' || reason === 'ourselves')
+      this.#lingering = { reason, untilMs: performance.now() + lingerMs };
     else this.carrier.close(`refused: ${reason}`);
   }
 }

@@ -13,6 +13,10 @@ import type { LinkId, OtherVersion, TransportEvent } from '../transport.ts';
 import { MeetingPoints } from './meeting-points.ts';
 import type { MeshConfig } from './mesh-config.ts';
 import type { EncryptedSignals } from './encrypted-signals.ts';
+import type { Pipe } from './tunnel/pipe.ts';
+
+/** Making a connection takes the thread longer than a tunnel takes to sync, so the tunnel goes first (NET167). */
+export const directAfterMs = 250;
 
 export interface RoomEvents {
   readonly notify: (event: TransportEvent) => void;
@@ -21,6 +25,8 @@ export interface RoomEvents {
   readonly left: (peer: LinkId) => void;
   /** Opened, and from a session that is not known to be old. */
   readonly signal: (from: LinkId, signal: Signal) => void;
+  /** A body for a tunnel, from a session that is not known to be old. */
+  readonly frame: (from: LinkId, pipe: Pipe, body: string) => void;
   /** An introduction, for the data lane of this link. */
   readonly send: (linkId: LinkId, bytes: Uint8Array) => void;
 }
@@ -32,6 +38,7 @@ export class Room {
   readonly #dialer: Dialer;
   readonly #refusals: Counters;
   readonly #events: RoomEvents;
+  readonly #mayRelay: boolean;
   readonly #sessions = new Sessions();
   readonly #introductions: Introductions;
   /** Sessions that we have reported as ones that can be dialled. */
@@ -54,6 +61,7 @@ export class Room {
     this.#dialer = dialer;
     this.#refusals = refusals;
     this.#events = events;
+    this.#mayRelay = config.withoutRelay !== true;
     this.#introductions = new Introductions(self, random);
     this.meetingPoints = new MeetingPoints(
       { urls, topic, self, random, openSocket },
@@ -64,9 +72,12 @@ export class Room {
         state: state => {
           events.notify({ type: 'signaling', state });
         },
-        present: peer => {
-          this.connect(peer);
+        present: peers => {
+          for (const peer of peers) this.connect(peer);
           events.arrived();
+        },
+        frame: (from, pipe, body) => {
+          if (this.#mayRelay && !this.#sessions.isOld(from)) events.frame(from, pipe, body);
         },
         absent: peer => {
           // Runs after its signals, since the last of them may still be opening: otherwise an offer
@@ -145,8 +156,11 @@ export class Room {
   /** The server or a peer reports that this peer is there. */
   connect(peer: LinkId): void {
     if (!this.#online || !this.isWanted(peer)) return;
-    this.#dialer.present(peer, performance.now());
+    this.#dialer.present(peer, performance.now() + (this.pipeTo(peer) === undefined ? 0 : directAfterMs));
     this.#discover(peer);
+  }
+  pipeTo(peer: LinkId): Pipe | undefined {
+    return this.#mayRelay ? this.meetingPoints.pipeTo(peer) : undefined;
   }
   setLocal(peer: LinkId, isPresent: boolean): void {
     if (isPresent) {

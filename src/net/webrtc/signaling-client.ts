@@ -194,6 +194,9 @@ export class SignalingClient {
       // A pong that is read after its deadline has waited for a sleeping device, not for the line.
       if (sentMs !== undefined && performance.now() <= this.#pongDueMs)
         roundTripTo(this.#url).sample(performance.now() - sentMs);
+    }
+    // A pong may wait behind the frames of several links, each of which shows as much.
+    if (message.type === 'pong' || (message.type === 'frame' && this.#joined)) {
       clearTimeout(this.#timer);
       this.#pongDueMs = Infinity;
     }

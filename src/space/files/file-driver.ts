@@ -78,7 +78,7 @@ export class FileDriver {
         this.changed();
       }),
       host.mesh.subscribe(event => {
-        if (this.running !== undefined && (event.type === 'link-up' || event.type === 'link-down'))
+        if (this.running !== undefined && ['link-up', 'link-down', 'rerouted'].includes(event.type))
           this.#wake();
         if (event.type === 'message' && isFileMessage(event.bytes))
           this.running?.node.receive(event.linkId, event.bytes);

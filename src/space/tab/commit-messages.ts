@@ -30,8 +30,6 @@ export type ToCommitWorker =
   | { readonly type: 'verify'; readonly number: number; readonly signed: readonly Signed[] }
   /** The sending end of a link's outbox lane, transferred. */
   | { readonly type: 'adopt'; readonly linkId: LinkId; readonly channel: RTCDataChannel }
-  /** The outbox lane of a relayed link, transferred; undefined when that link has ended. */
-  | { readonly type: 'divert'; readonly linkId: LinkId; readonly port: MessagePort | undefined }
   /** These links were switched off: do not send them what still waits for the disk. */
   | { readonly type: 'recall'; readonly linkIds: readonly LinkId[] }
   | { readonly type: 'pace'; readonly isSlow: boolean }

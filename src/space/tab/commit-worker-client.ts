@@ -157,10 +157,6 @@ export class CommitWorkerClient implements OutboxCarrier {
     }
   }
 
-  divert(linkId: LinkId, port: MessagePort | undefined): void {
-    this.#post({ type: 'divert', linkId, port }, port && [port]);
-  }
-
   recall(linkIds: readonly LinkId[]): void {
     this.#post({ type: 'recall', linkIds });
   }

@@ -171,9 +171,6 @@ self.onmessage = ({ data: message }: MessageEvent<ToCommitWorker>) => {
     case 'adopt':
       lane.adopt(message.linkId, message.channel);
       break;
-    case 'divert':
-      lane.divert(message.linkId, message.port);
-      break;
     case 'recall':
       for (const { to } of unanswered) for (const linkId of message.linkIds) to.delete(linkId);
       break;

@@ -4,7 +4,6 @@ import type { LinkId } from '../../net/transport.ts';
 import { signEd25519, verifyEd25519 } from '../../net/webrtc/ed25519.ts';
 import { Mesh } from '../../net/webrtc/mesh.ts';
 import type { Platform } from '../../net/webrtc/platform.ts';
-import type { RelayConfig } from '../../net/webrtc/relayed-links.ts';
 import { EncryptedSignals } from '../../net/webrtc/encrypted-signals.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { noSpace, roomKeysOf } from '../../services/vault/link.ts';
@@ -21,7 +20,6 @@ export const mayBeVault = (session: LinkId): boolean => session.startsWith(vault
 /** How to get to a room. */
 export interface Network {
   readonly platform: Platform;
-  readonly relay: RelayConfig;
   readonly signalingUrls: readonly string[];
 }
 
@@ -47,7 +45,7 @@ export async function nobody(): Promise<Signer> {
 }
 
 export async function openRoom(
-  { platform, relay, signalingUrls }: Network,
+  { platform, signalingUrls }: Network,
   key: Uint8Array,
   { deviceKey, sign }: Signer,
   role: 'vault' | 'device',
@@ -57,7 +55,7 @@ export async function openRoom(
   const encryption = await crypto.subtle.generateKey('X25519', false, ['deriveBits']);
   const randomHex = toHex(crypto.getRandomValues(new Uint8Array(12)));
   const mesh = new Mesh({
-    ...{ platform, relay, signalingUrls, topic, random },
+    ...{ platform, signalingUrls, topic, random },
     signals: await EncryptedSignals.create(signaling, topic),
     identity: {
       ...{ crypto: nobleCrypto, spaceId: noSpace, topic, authentication, tabIndex: 0, incarnation: 0 },

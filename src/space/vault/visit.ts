@@ -124,13 +124,7 @@ export class Visit {
   async put(file: VaultFile, encrypted: Uint8Array): Promise<void> {
     for (let offset = 0; offset < encrypted.length; offset += vaultPieceBytesMax) {
       const piece = encrypted.subarray(offset, offset + vaultPieceBytesMax);
-      const answer = await this.#askOnce({ type: 'put', file, offset, piece }, 'done');
-      if (answer !== 'rerouted') continue;
-      // The vault abandons an upload with its link, unless that was the last piece.
-      const files =
-        file.label === undefined ? (await this.list()).files : ((await this.listSegments()) ?? []);
-      if (!files.some(({ name }) => name === file.name)) await this.put(file, encrypted);
-      return;
+      await this.#ask({ type: 'put', file, offset, piece }, 'done');
     }
   }
 
@@ -144,34 +138,16 @@ export class Visit {
     await this.#ask({ type: 'rekey', key }, 'done');
   }
 
-  /** For requests that do no harm when they are repeated. */
   async #ask<Type extends Answer['type']>(request: Request, type: Type): Promise<AnswerOf<Type>> {
-    const answer = await this.#askOnce(request, type);
-    return answer === 'rerouted' ? this.#ask(request, type) : answer;
-  }
-
-  /** `rerouted`: a direct link has replaced the relayed one, and the request or its answer is lost (VAULT14). */
-  async #askOnce<Type extends Answer['type']>(
-    request: Request,
-    type: Type,
-  ): Promise<AnswerOf<Type> | 'rerouted'> {
     const { mesh } = this.#room;
-    const bytes = await outcome<Uint8Array | 'rerouted'>(
-      this.#signal,
-      answeredWithinMs,
-      'cut',
-      (resolve, fail) => {
-        if (!mesh.send(this.#link, 'data', encodeMessage(request)).ok) fail('cut');
-        return mesh.subscribe(event => {
-          if (!('linkId' in event) || event.linkId !== this.#link) return;
-          if (event.type === 'message') resolve(event.bytes);
-          else if (event.type === 'link-down' && event.reason !== 'direct') fail('cut');
-          else if (event.type === 'link-up' && event.replicaId !== this.host) fail('cut');
-          else if (event.type === 'link-up') resolve('rerouted');
-        });
-      },
-    );
-    if (bytes === 'rerouted') return bytes;
+    const bytes = await outcome<Uint8Array>(this.#signal, answeredWithinMs, 'cut', (resolve, fail) => {
+      if (!mesh.send(this.#link, 'data', encodeMessage(request)).ok) fail('cut');
+      return mesh.subscribe(event => {
+        if (!('linkId' in event) || event.linkId !== this.#link) return;
+        if (event.type === 'message') resolve(event.bytes);
+        else if (event.type === 'link-down') fail('cut');
+      });
+    });
     const answer = decodeAnswer(bytes);
     if (answer.ok && answer.value.type === 'refused') throw new VisitFailed(answer.value.reason);
     if (!answer.ok || answer.value.type !== type) throw new VisitFailed('nonsense');

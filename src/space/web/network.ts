@@ -48,7 +48,6 @@ async function webRtcMesh(
   return new Mesh({
     ...{ signalingUrls, topic, random, outbox, hasLocalLinks },
     platform: webRtc,
-    relay: { load: async () => (await import('../../net/webrtc/relay/in-thread.ts')).relayInThread(webRtc) },
     signals: await EncryptedSignals.create(signaling, topic),
     identity: { ...identity, verify: verifyEd25519 },
     seed: random.below(2 ** 32),

@@ -1,11 +1,8 @@
-/**
- * Asks a server whether it relays frames. In a room that nobody else knows it sends a frame to
- * nobody and then a ping: a server that relays nothing refuses the one before it answers the other.
- */
-import { toHex } from '../../../base/bytes.ts';
-import { joinOf } from '../../join.ts';
-import { decodeServerMessage, encodeClientMessage, meansRelayOff } from '../../signaling.ts';
-import type { Platform } from '../platform.ts';
+/** Asks a server whether it relays frames, by joining a room that nobody else knows. */
+import { toHex } from '../../base/bytes.ts';
+import { joinOf } from '../join.ts';
+import { decodeServerMessage } from '../signaling.ts';
+import type { Platform } from './platform.ts';
 
 export type RelayProbe = 'on' | 'off' | 'unreachable';
 
@@ -26,11 +23,8 @@ export async function probeRelay({ url, openSocket, signal }: RelayProbeOptions)
       const decoded = decodeServerMessage(String(data));
       if (!decoded.ok) return;
       const message = decoded.value;
-      if (message.type === 'welcome') {
-        socket.send(encodeClientMessage({ type: 'frame', to: drawn(16), body: 'A' }));
-        socket.send(encodeClientMessage({ type: 'ping' }));
-      } else if (message.type === 'pong') resolve('on');
-      else if (message.type === 'refused' && meansRelayOff(message.reason)) resolve('off');
+      if (message.type === 'welcome') resolve('on');
+      else if (message.type === 'refused' && message.reason === 'relay-off') resolve('off');
     };
   });
   socket.close();

@@ -1,4 +1,4 @@
-/** Relayed links in a browser: their Worker, the real server, and WebRTC that finds no way. */
+/** Tunnels in a browser: the real server, and WebRTC that finds no way. */
 // @module-tag rest
 import { afterEach, expect, test } from 'vitest';
 import { singleFrame } from '../../frames.ts';
@@ -7,12 +7,9 @@ import type { TransportEvent } from '../../transport.ts';
 import { transportSuite } from '../../transport-suite.ts';
 import { openPair, type MeetingPlace, type MeshEnd } from '../mesh-end.testing.ts';
 import { browserPlatform } from '../platform.ts';
-import { relayInWorker } from './in-worker.ts';
-
-const startWorker = (): Worker => new Worker(new URL('relay.worker.ts', import.meta.url), { type: 'module' });
 
 /** While `isClosed()`, connections may use TURN only, and there is none. */
-function index(isClosed: () => boolean, start = startWorker): MeetingPlace {
+function index(isClosed: () => boolean): MeetingPlace {
   return {
     platform: {
       ...browserPlatform,
@@ -22,11 +19,11 @@ function index(isClosed: () => boolean, start = startWorker): MeetingPlace {
         ),
     },
     signalingUrls: [`ws://${location.host}${signalingPath}`],
-    relay: { load: () => Promise.resolve(relayInWorker(start)), patienceMs: 0 },
+    mayRelay: true,
   };
 }
 
-transportSuite('Mesh, relayed through a Worker', () => openPair(index(() => true)));
+transportSuite('Mesh, relayed', () => openPair(index(() => true)));
 
 const ends: MeshEnd[] = [];
 afterEach(() => {
@@ -47,7 +44,7 @@ async function relayed(at: MeetingPlace) {
 }
 
 test(
-  '[NET164] a direct link replaces a relayed one without a goodbye, and the outbox channel moves with it',
+  '[NET164] a direct link takes over from a tunnel, and its outbox lane works',
   { tags: 'rest' },
   async () => {
     let isClosed = true;
@@ -66,41 +63,13 @@ test(
       await until(() => left.outbox.send(right.transport.self, frame));
       await until(() => heard.some(event => event.type === 'message' && event.bytes[1] === number));
     };
-    await onOutbox(1);
+    expect(left.transport.isClear(right.transport.self)).toBe(false);
     isClosed = false;
     // Instead of waiting until the attempt is given up.
     for (const connection of connections.splice(0)) connection.destroy();
     await until(() => routes() === 'direct,direct');
     await onOutbox(2);
-    expect(heard.map(event => (event.type === 'link-down' ? event.reason : event.type))).toEqual([
-      'message',
-      'direct',
-      'link-up',
-      'message',
-    ]);
-    expect(left.recalled).toEqual([right.transport.self]);
-  },
-);
-
-test(
-  '[NET165] a Worker that does not start is started again for the next attempt',
-  { tags: 'slow' },
-  async () => {
-    let started = 0;
-    // The second is the dialler's, who then need not wait for its attempt to run out.
-    const start = (): Worker => (++started === 2 ? new Worker('data:text/javascript,(') : startWorker());
-    const { routes } = await relayed(
-      index(
-        () => true,
-        () => {
-          const worker = start();
-          // Or the page would report the error, and the test runner with it.
-          worker.addEventListener('error', event => event.preventDefault());
-          return worker;
-        },
-      ),
-    );
-    expect(routes()).toBe('relayed,relayed');
-    expect(started).toBe(3);
+    expect(heard.map(({ type }) => type)).toEqual(['rerouted', 'message']);
+    expect(left.transport.isClear(right.transport.self)).toBe(true);
   },
 );

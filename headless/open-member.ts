@@ -20,6 +20,7 @@ import { webNetwork } from '../src/space/web/network.ts';
 import * as locks from '../src/space/web/space-access.ts';
 import type { PackReader, Store } from '../src/storage/store.ts';
 import type { Mesh } from '../src/net/webrtc/mesh.ts';
+import type { Platform } from '../src/net/webrtc/platform.ts';
 import { webSystem } from '../src/space/web/system.ts';
 
 export interface OpenMember extends Pick<SpaceRuntime, 'replica' | 'driver'> {
@@ -30,6 +31,7 @@ export interface MemberLocation {
   readonly secret: Uint8Array;
   readonly signalingUrl: string;
   readonly seed: number;
+  readonly webRtc?: Platform | undefined;
   readonly store: Store & PackReader;
   readonly shown: (effect: Shown) => void;
   /** Whether the replica receives an event of the mesh. */
@@ -40,6 +42,7 @@ export async function openMember({
   secret,
   signalingUrl,
   seed,
+  webRtc = nodePlatform,
   store,
   shown,
   receives = () => true,
@@ -51,7 +54,7 @@ export async function openMember({
       if (receives(event)) super.notify(event);
     }
   })(webSystem);
-  const network = webNetwork({ webRtc: nodePlatform, signalingUrls: [signalingUrl] }, filtered);
+  const network = webNetwork({ webRtc, signalingUrls: [signalingUrl] }, filtered);
   const noFolder = () => Promise.reject(new Error('this member has no folder'));
   // It only reads access lists there, which needs no notes.
   const mailbox = webMailbox({ read: noFolder, update: noFolder }, nodeFetch);

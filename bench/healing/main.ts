@@ -24,6 +24,7 @@ declare const healing: {
   has(word: string): boolean;
   switchTo(isOn: boolean): number;
   expect(word: string): void;
+  trace(sinceMs: number): [atMs: number, what: string][];
 };
 
 const { values } = parseArgs({
@@ -31,15 +32,18 @@ const { values } = parseArgs({
     json: { type: 'boolean', default: false },
     runs: { type: 'string', default: '5' },
     only: { type: 'string', default: '2,6,line' },
+    cuts: { type: 'string', default: '3,15' },
+    mailbox: { type: 'boolean', default: false },
+    trace: { type: 'boolean', default: false },
     beside: { type: 'string' },
   },
 });
 const probe = fileURLToPath(new URL('probe.js', import.meta.url));
 /** Links outlast the first cut, and are given up during the second. */
 const cuts = [
-  { seconds: 3, target: 1 },
-  { seconds: 15, target: 1.5 },
-];
+  { seconds: 3, target: 1, onLine: 1 },
+  { seconds: 15, target: 1, onLine: 0.65 },
+].filter(({ seconds }) => values.cuts.split(',').includes(String(seconds)));
 const restMs = 2000;
 const samples = new Samples();
 const atEnd: (() => unknown)[] = [];
@@ -72,7 +76,16 @@ async function timeHeal(pages: readonly Page[], seconds: number): Promise<number
   await wait(restMs);
   const shown = () => Promise.all(pages.map(page => page.evaluate(() => healing.shownMs ?? Infinity)));
   await until('all have both words', async () => Math.max(...(await shown())) < Infinity);
-  return Math.max(...(await shown())) - onMs;
+  const healedMs = Math.max(...(await shown()));
+  if (values.trace) await printTrace(pages, onMs, healedMs);
+  return healedMs - onMs;
+}
+
+async function printTrace(pages: readonly Page[], fromMs: number, toMs: number): Promise<void> {
+  const traces = await Promise.all(pages.map(page => page.evaluate(ms => healing.trace(ms), fromMs)));
+  const steps = traces.flatMap((trace, page) => trace.map(([atMs, what]) => ({ atMs, page, what })));
+  for (const { atMs, page, what } of steps.sort((a, b) => a.atMs - b.atMs))
+    if (atMs <= toMs) process.stderr.write(`  ${(atMs - fromMs).toFixed(1)} ms, page ${page + 1}: ${what}\n`);
 }
 
 async function measure(subject: string, sides: readonly Side[]): Promise<void> {
@@ -143,7 +156,7 @@ async function main(): Promise<void> {
             await onLine(
               browser,
               library,
-              await peerloomRoom({ ...setting, checkout }, keys, { hasMailbox: false }),
+              await peerloomRoom({ ...setting, checkout }, keys, { hasMailbox: values.mailbox }),
             ),
           );
     } else
@@ -153,7 +166,7 @@ async function main(): Promise<void> {
   }
   const subjects = new Set(samples.rows().map(({ subject }) => subject));
   const targets = [...subjects].flatMap(subject =>
-    cuts.flatMap(({ seconds, target }) => {
+    cuts.flatMap(({ seconds, target, onLine }) => {
       const [ours, theirs] = ['peerloom', 'y-webrtc'].map(library =>
         samples.row(subject, `after ${seconds} s`, library),
       );
@@ -162,7 +175,7 @@ async function main(): Promise<void> {
           `${subject}, after ${seconds} s, ÷ y-webrtc`,
           ours,
           theirs,
-          subject === 'on the line' ? 1 : target,
+          subject === 'on the line' ? onLine : target,
         ) ?? []
       );
     }),

@@ -212,7 +212,7 @@ function targets() {
   const key = 'key to screen, p95';
   const most =
     throttleRate === 1
-      ? { text: 0.9, noMailbox: 1.1, edit: 1.0 }
+      ? { text: 0.9, noMailbox: 1.0, edit: 0.95 }
       : { text: 1.0, noMailbox: 1.25, edit: 1.15 };
   return [
     targetOf('text ÷ y-webrtc', ours('invitation', 'text'), theirs('text'), most.text),
@@ -229,7 +229,7 @@ function targets() {
       'first edit without UDP ÷ with',
       ours('invitation, no UDP', edit),
       ours('invitation', edit),
-      1.5,
+      1.1,
     ),
     limitOf(ours('Wi-Fi to mobile', 'edits flow'), 4000),
     limitOf(ours('waking', 'edits flow'), 4000),

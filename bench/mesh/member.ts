@@ -3,7 +3,8 @@
  * words.
  */
 import { firstPageIdOf, type DocumentId } from '../../src/base/ids.ts';
-import type { ReplicaDriver } from '../../src/replica/replica-driver.ts';
+import type { Platform } from '../../src/net/webrtc/platform.ts';
+import type { SpaceRuntime } from '../../src/space/runtime/space-runtime.ts';
 import type { Replica } from '../../src/replica/replica.ts';
 import { spaceKeysOf } from '../../src/base/space-keys.ts';
 import { MemoryStore } from '../../src/storage/memory-store.ts';
@@ -15,32 +16,33 @@ const pushCode = 10;
 const nowMs = () => performance.timeOrigin + performance.now();
 
 export class Member {
+  readonly runtime: SpaceRuntime;
   readonly replica: Replica;
   /** When each token was in the text here. */
   readonly seenMs: Map<string, number>;
   pushes = 0;
-  readonly #driver: ReplicaDriver;
   readonly #page: DocumentId;
 
-  private constructor(
-    replica: Replica,
-    driver: ReplicaDriver,
-    page: DocumentId,
-    seenMs: Map<string, number>,
-  ) {
+  private constructor(runtime: SpaceRuntime, page: DocumentId, seenMs: Map<string, number>) {
     this.seenMs = seenMs;
-    this.replica = replica;
+    this.runtime = runtime;
+    this.replica = runtime.replica;
     this.#page = page;
-    this.#driver = driver;
   }
 
-  static async open(secret: Uint8Array, signalingUrl: string, seed: number): Promise<Member> {
+  static async open(
+    secret: Uint8Array,
+    signalingUrl: string,
+    seed: number,
+    webRtc?: Platform,
+  ): Promise<Member> {
     const page = firstPageIdOf(nobleCrypto, spaceKeysOf(nobleCrypto, secret).spaceId);
     const seenMs = new Map<string, number>();
-    const { replica, driver, mesh } = await openMember({
+    const { runtime, mesh } = await openMember({
       secret,
       signalingUrl,
       seed,
+      webRtc,
       store: new MemoryStore(),
       shown: effect => {
         if (effect.type !== 'text-changed' || effect.documentId !== page) return;
@@ -48,7 +50,7 @@ export class Member {
           for (const [token] of insert.matchAll(/<\w+>/g)) seenMs.set(token, nowMs());
       },
     });
-    const member = new Member(replica, driver, page, seenMs);
+    const member = new Member(runtime, page, seenMs);
     mesh.subscribe(event => {
       if (event.type === 'message' && event.bytes[0] === pushCode) member.pushes++;
     });
@@ -58,7 +60,7 @@ export class Member {
   /** When it was typed. */
   write(token: string): number {
     const atMs = nowMs();
-    this.#driver.edit(this.#page, [{ from: 0, to: 0, insert: token }]);
+    this.runtime.driver.edit(this.#page, [{ from: 0, to: 0, insert: token }]);
     this.seenMs.set(token, atMs);
     return atMs;
   }

@@ -6,6 +6,7 @@ import type { DeviceIndex, Experiment, Prose, Rules, Settings, Step } from '../r
 import type { Badge, Block, Cell } from '../recording/picture.ts';
 import type { MessageKind, Recording } from '../recording/recording.ts';
 import type { Timeline } from '../recording/diagram/timeline.ts';
+import { hasEffect } from './device-faults.ts';
 import type { ModuleId } from './handbook.ts';
 
 export interface Expectation {
@@ -155,20 +156,24 @@ export function changed(experiment: Experiment, change: Change = {}): Experiment
   };
 }
 
-/** The same steps under other rules. Steps at a device that is gone under them are dropped. */
+/**
+ * The same steps under other rules. Steps at a device that is gone under them are dropped, and so are faults that
+ * have lost their effect. New devices join the largest side of each partition.
+ */
 export function underRules(experiment: Experiment, rules: Rules, story?: Story): Experiment {
   const isOwnProtocol = rules.protocol?.name === story?.experiment.rules.protocol?.name;
   const settings = isOwnProtocol ? rules.protocol?.settings : undefined;
   const devices = (settings && story?.devicesOf?.(settings)) ?? experiment.devices;
   const exists = (device: DeviceIndex): boolean => device < devices.length;
+  const added = [...devices.keys()].slice(experiment.devices.length);
   const steps = experiment.steps.flatMap((step): Step | readonly Step[] => {
-    if (step.type === 'part')
-      return {
-        ...step,
-        groups: step.groups.map(group => group.filter(exists)).filter(({ length }) => length > 0),
-      };
+    if (step.type === 'part') {
+      const sides = step.groups.map(group => group.filter(exists)).filter(({ length }) => length > 0);
+      const [largest] = sides.toSorted((a, b) => b.length - a.length);
+      return { ...step, groups: sides.map(side => (side === largest ? [...side, ...added] : side)) };
+    }
     if (step.type === 'link') return exists(step.from) && exists(step.to) ? step : [];
-    return step.type === 'heal' || exists(step.device) ? step : [];
+    return step.type === 'heal' || (exists(step.device) && hasEffect({ rules, devices }, step)) ? step : [];
   });
   return { ...experiment, rules, devices, steps };
 }

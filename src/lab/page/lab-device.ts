@@ -12,6 +12,7 @@ import type { MenuItem } from '../../ui/ws-menu.ts';
 import { changesBetween } from '../../replica/documents/changes-between.ts';
 import type { Action, DeviceIndex } from '../../recording/experiment.ts';
 import type { Booking } from '../../recording/recording.ts';
+import { hasEffect } from '../device-faults.ts';
 import { styles } from './lab-device.styles.ts';
 import type { Timeline } from '../../recording/diagram/timeline.ts';
 import { linkText } from '../../recording/diagram/label-text.ts';
@@ -72,12 +73,12 @@ export class LabDevice extends LitElement {
     const isFrozen = last('freeze', 'thaw', 'kill', 'start')?.type === 'freeze';
     const disk = last('disk');
     const isFull = disk?.type === 'disk' && disk.full;
-    const item = (label: string, action: Action, more: Partial<MenuItem> = {}): MenuItem => ({
-      label,
-      run: () => this.#act(action),
-      ...more,
-    });
-    const items: MenuItem[] = [
+    const isLying = steps.some(step => step.type === 'lie' && step.device === device);
+    const item = (label: string, action: Action, more: Partial<MenuItem> = {}): MenuItem[] =>
+      hasEffect(timeline.recording.experiment, action)
+        ? [{ label, run: () => this.#act(action), ...more }]
+        : [];
+    const items = [
       isUp ? item('Crash', { type: 'kill', device }) : item('Restart', { type: 'start', device }),
       isFrozen
         ? item('Resume', { type: 'thaw', device })
@@ -88,9 +89,9 @@ export class LabDevice extends LitElement {
         ? item('Make room on its disk', { type: 'disk', device, full: false })
         : item('Fill its disk', { type: 'disk', device, full: true }),
       item('Restore its disk from an old backup', { type: 'restore', device }),
-      item('Make it Byzantine: run it twice', { type: 'lie', device }, { disabled: !isUp }),
+      item('Make it Byzantine: run it twice', { type: 'lie', device }, { disabled: !isUp || isLying }),
       item('Wipe its disk', { type: 'wipe', device }, { removes: true }),
-    ];
+    ].flat();
     return html`<ws-menu label="Break it: what can happen to ${name}" .items=${items}
       ><span class="fate">Break it ${chevron}</span></ws-menu
     >`;
@@ -200,9 +201,13 @@ export class LabDevice extends LitElement {
     const bookings = timeline.bookings(device, ms);
     const { places, rules } = timeline.recording.experiment;
     const isReplica = rules.group === undefined && rules.protocol === undefined;
+    const faults = timeline.faults(ms).filter(({ devices }) => devices.length === 1 && devices[0] === device);
+    const has = (words: string): boolean => faults.some(fault => fault.words.endsWith(words));
+    // A wiped device restarts at once, unless its engine admits no new member.
+    const isExpelled = !isUp && has('wiped') && !has('crashed');
     return html`<div class="head">
         <h2>${name}’s device</h2>
-        ${this.#menu(name, isUp)}
+        ${isExpelled ? nothing : this.#menu(name, isUp)}
       </div>
       <div class="screen">
         ${
@@ -227,7 +232,9 @@ export class LabDevice extends LitElement {
                       )}
                     </ul>`
               }`
-            : html`<p class="closed">It has crashed. Its disk is intact.</p>`
+            : html`<p class="closed">
+                ${isExpelled ? 'Its disk was wiped, and this engine admits no new member.' : 'It has crashed.'}
+              </p>`
         }
       </div>
       ${this.#links()} ${isReplica ? nothing : this.#hold()}`;

@@ -68,6 +68,7 @@ export class LabLogs extends LitElement {
         color: var(--ink);
         font: 400 11.5px/13px var(--ui);
         text-align: center;
+        overflow-wrap: anywhere;
       }
       .none {
         background: none;

@@ -432,8 +432,12 @@ export const styles = css`
       font-size: 12px;
       line-height: 15px;
     }
-    /* No room to show it, but a screen reader still says it. */
     .crowd .role {
+      font-size: 11px;
+      line-height: 13px;
+    }
+    /* No room to show it, but a screen reader still says it. */
+    .roleless .role {
       position: absolute;
       width: 1px;
       height: 1px;

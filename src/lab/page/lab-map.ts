@@ -34,6 +34,9 @@ const lanePx = 3.5;
 /** The two halves of a liar that runs twice are drawn this far from their common position. */
 const halfPx = 3;
 
+/** A narrow map has room for the roles of so many devices. */
+const rolesMax = 9;
+
 @customElement('lab-map')
 export class LabMap extends LitElement {
   static override styles = [base, hues, styles];
@@ -312,7 +315,7 @@ export class LabMap extends LitElement {
       return one !== undefined && other !== undefined && one !== other;
     };
     return html`<div
-      class="ground ${timeline.recording.frames ? 'protocol' : ''} ${timeline.devices.length > crowdMin ? 'crowd' : ''} ${this.highlighted.length > 0 ? 'highlights' : ''}"
+      class="ground ${timeline.recording.frames ? 'protocol' : ''} ${timeline.devices.length > crowdMin ? 'crowd' : ''} ${timeline.devices.length > rolesMax ? 'roleless' : ''} ${this.highlighted.length > 0 ? 'highlights' : ''}"
       @pointerdown=${(event: PointerEvent) => this.#down(event)}
       @pointermove=${(event: PointerEvent) => this.#move(event)}
       @pointerup=${(event: PointerEvent) => this.#up(event)}

@@ -243,7 +243,10 @@ export class LabPage extends LitElement {
     const [target] = event.composedPath();
     const isIn = (selector: string): boolean =>
       target instanceof Element && target.closest(selector) !== null;
-    const isTaken = event.defaultPrevented || isIn('input, textarea, select, [popover], [role=menu], dialog');
+    // A presenter's remote sends these, and must work wherever the focus was left.
+    const isRemote = this.isOnWall && event.key.startsWith('Page');
+    const isInControl = isIn('input, textarea, select, [popover], [role=menu], dialog');
+    const isTaken = event.defaultPrevented || (isInControl && !isRemote);
     if (stage === undefined || isTaken || event.altKey || event.ctrlKey || event.metaKey) return;
     if (event.key === ' ' && isIn('button, a, summary')) return;
     const [next, back] = [1 as const, -1 as const].map(direction => () => this.#guide?.move(direction));
@@ -254,7 +257,6 @@ export class LabPage extends LitElement {
       Escape: () => stage.choose(undefined),
       ArrowRight: next,
       ArrowLeft: back,
-      // What a presenter's remote sends.
       ...(this.isOnWall ? { PageDown: next, PageUp: back } : {}),
     };
     const run = does[event.key];
@@ -456,6 +458,7 @@ export class LabPage extends LitElement {
       >
         <div class="story" tabindex="0" role="region" aria-label="The story">
           ${this.isOnWall ? this.#wallLink(stage) : nothing}
+          ${this.isOnWall && stage !== undefined ? html`<button type="button" class="leave" @click=${() => void this.#copy(stage)}>Copy the link</button>` : nothing}
           ${stage === undefined ? nothing : this.#wayBack(stage)}
           ${this.notice === '' ? nothing : html`<p class="notice" role="alert">${icons.warning}<span>${this.notice}</span></p>`}
           ${guide === undefined ? nothing : html`<lab-story ?wall=${this.isOnWall} .guide=${guide} .following=${following}></lab-story>`}

@@ -10,6 +10,7 @@ import { modules } from '../handbook.ts';
 import type { Listing } from '../story.ts';
 import type { Guide } from './guide.ts';
 import './lab-steps.ts';
+import { fragmentOf } from './location.ts';
 import { styles } from './lab-story.styles.ts';
 import { prose } from './prose.ts';
 
@@ -67,7 +68,7 @@ export class LabStory extends LitElement {
       <ul class="try">
         ${tries.map(one => html`<li><button type="button" class="go" title="Run this" @click=${() => guide.run(one)}>${one.title}</button></li>`)}
       </ul>
-      ${following === undefined ? nothing : html`<a class="next" href="#/${following.id}"><span>Next experiment</span> ${following.title}</a>`}`;
+      ${following === undefined ? nothing : html`<a class="next" href="#${fragmentOf({ story: following.id, scene: 0 }, this.hasAttribute('wall'))}"><span>Next experiment</span> ${following.title}</a>`}`;
   }
 
   /** After a reload there is no history to undo, so the last added step is removed instead. */

@@ -84,6 +84,7 @@ export class LabTransport extends LitElement {
         >
           ${paces.map(({ rate, words }) => html`<option .selected=${rate === stage.rate}>${words}</option>`)}
         </select>
+        ${!stage.canGoOnLonger && ms >= endsMs ? html`<span class="of" role="status">No run is longer.</span>` : nothing}
         ${
           stage.canGoOnLonger && ms >= endsMs
             ? html`<button

@@ -95,8 +95,8 @@ export class Stage {
   /** To the next event, or to the one before. */
   step(direction: 1 | -1): void {
     this.isPlaying = false;
-    const { timeline, ms, kinds } = this;
-    const to = direction === 1 ? timeline.next(ms, kinds) : timeline.previous(ms, kinds);
+    const { timeline, ms, kinds, reached } = this;
+    const to = direction === 1 ? timeline.next(ms, kinds, reached) : timeline.previous(ms, kinds, reached);
     if (to === undefined) return;
     this.goTo(to.atMs);
     this.reached = to;

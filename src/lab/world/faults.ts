@@ -13,8 +13,9 @@ const linkText: Readonly<Record<Exclude<LinkState, 'whole'>, string>> = {
   cut: 'is cut',
   held: 'is held back',
 };
-const lost = 'lost ';
 const lieOf = (device: DeviceIndex): string => `lie ${device}`;
+/** Healing brings no disk back, and ends no twin. */
+const lasting = /^(?:lost|lie) /;
 /** A smaller offset does not count as a wrong clock. */
 const clockOffMs = 1000;
 
@@ -44,6 +45,7 @@ export class Faults {
     this.#begin(key, `${this.#nameOf(from)} → ${this.#nameOf(to)} ${linkText[state]}`, [from, to]);
   }
   page(device: DeviceIndex, isKilled: boolean): void {
+    if (isKilled) this.frozen(device, false);
     this.#of(`page ${device}`, device, isKilled ? 'process has crashed' : undefined);
   }
   frozen(device: DeviceIndex, isFrozen: boolean): void {
@@ -70,12 +72,12 @@ export class Faults {
   get sides(): readonly (readonly DeviceIndex[])[] {
     return this.#open.get('part')?.groups ?? [];
   }
-  /** In a consensus group, a lost disk is a lost member, for good. */
-  expelled(device: DeviceIndex): void {
-    this.#of(`${lost}${device}`, device, 'disk is wiped: it is no member any more');
+  wiped(device: DeviceIndex): void {
+    this.frozen(device, false);
+    this.#of(`lost ${device}`, device, 'disk was wiped');
   }
   heal(): void {
-    for (const key of [...this.#open.keys()]) if (!key.startsWith(lost)) this.#end(key);
+    for (const key of [...this.#open.keys()]) if (!lasting.test(key)) this.#end(key);
   }
 
   #nameOf(device: DeviceIndex): string {

@@ -82,6 +82,9 @@ class ProtocolWorld<Message> implements LabEngine, Clients {
       get wallMs() {
         return host.wallMs;
       },
+      get isDiskFull() {
+        return host.isDiskFull;
+      },
       send: (to, message, words, { kind = 'log', delayMs, content = message } = {}) => {
         const bytes = message instanceof Uint8Array ? message.slice() : utf8(JSON.stringify(message));
         this.#sent.set(bytes, { kind, words, content, message });

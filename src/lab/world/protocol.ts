@@ -22,6 +22,8 @@ export interface Host<Message> {
   readonly nowMs: number;
   /** The wall clock, which the step `clock` sets wrong. */
   readonly wallMs: number;
+  /** Then `write` waits for room. */
+  readonly isDiskFull: boolean;
   readonly random: Random;
   /** `words` label it on the map: about 20 characters. Bytes count as they are, anything else as JSON. */
   send(to: DeviceIndex, message: Message, words: string, options?: SendOptions): void;

@@ -87,6 +87,7 @@ export class Steps {
     switch (action.type) {
       case 'kill':
         if (node.process === undefined) return;
+        node.freezes = 0;
         world.stop(node, 'crash');
         this.#faults.page(device, true);
         return;
@@ -141,6 +142,8 @@ export class Steps {
   #whileClosed(node: Node, change: () => void): void {
     const { world } = this.#stage;
     const wasOpen = node.process !== undefined;
+    node.freezes = 0;
+    this.#faults.frozen(node.index, false);
     if (wasOpen) world.stop(node, 'crash');
     change();
     if (wasOpen) world.open(node);

@@ -42,3 +42,13 @@ test('stepping goes from event to event, and skips hidden ones', () => {
   expect(timeline.next(9500, new Set())).toMatchObject({ type: 'knot', atMs: 9800 });
   expect(timeline.previous(9800, new Set())).toEqual(asked);
 });
+
+test('stepping stops at every event of one instant, in both directions', () => {
+  const all = timeline.happenings(timeline.kinds);
+  expect(new Set(all.map(({ atMs }) => atMs)).size).toBeLessThan(all.length);
+  expect(all.map(one => timeline.next(one.atMs, timeline.kinds, one))).toEqual([...all.slice(1), undefined]);
+  expect(all.map(one => timeline.previous(one.atMs, timeline.kinds, one))).toEqual([
+    undefined,
+    ...all.slice(0, -1),
+  ]);
+});

@@ -191,13 +191,14 @@ export class Timeline {
     return leaders[0]?.device;
   }
 
-  /** All that can be stepped to, in order. It has only messages of these kinds, at their arrival. */
+  /**
+   * All that can be stepped to, in order. It has only messages of these kinds, at their arrival. Within one instant,
+   * a fault or a message comes before what it causes.
+   */
   happenings(kinds: ReadonlySet<MessageKind>): readonly Happening[] {
     if (this.#happenings?.kinds === kinds) return this.#happenings.list;
     const { knots, faults, beginsMs } = this.recording;
     const list = [
-      ...knots.map((knot): Happening => ({ type: 'knot', knot, atMs: knot.atMs })),
-      ...this.bars.map((booking): Happening => ({ type: 'booking', booking, atMs: booking.fromMs })),
       ...faults.map((fault): Happening => ({ type: 'fault', fault, atMs: fault.fromMs })),
       ...this.messages
         .filter(({ kind }) => kinds.has(kind))
@@ -206,18 +207,24 @@ export class Timeline {
           message,
           atMs: message.arrivedMs ?? message.sentMs,
         })),
+      ...knots.map((knot): Happening => ({ type: 'knot', knot, atMs: knot.atMs })),
+      ...this.bars.map((booking): Happening => ({ type: 'booking', booking, atMs: booking.fromMs })),
     ]
       .filter(({ atMs }) => atMs >= beginsMs)
       .sort((a, b) => a.atMs - b.atMs);
     this.#happenings = { kinds, list };
     return list;
   }
-  next(ms: number, kinds: ReadonlySet<MessageKind>): Happening | undefined {
+  /** `reached`: where the last step has ended, since several things can happen at `ms`. */
+  next(ms: number, kinds: ReadonlySet<MessageKind>, reached?: Happening): Happening | undefined {
     const list = this.happenings(kinds);
-    return list[countUntil(list, ms, atMsOf)];
+    const at = list.indexOf(reached as Happening);
+    return list[at === -1 ? countUntil(list, ms, atMsOf) : at + 1];
   }
-  previous(ms: number, kinds: ReadonlySet<MessageKind>): Happening | undefined {
-    return this.happenings(kinds).findLast(({ atMs }) => atMs < ms);
+  previous(ms: number, kinds: ReadonlySet<MessageKind>, reached?: Happening): Happening | undefined {
+    const list = this.happenings(kinds);
+    const at = list.indexOf(reached as Happening);
+    return at === -1 ? list.findLast(({ atMs }) => atMs < ms) : list[at - 1];
   }
 }
 

@@ -40,6 +40,8 @@ export class Server implements Process<Uint8Array> {
   #heartbeatMs = Infinity;
   #heardLeaderMs = -Infinity;
   #lastRole = '';
+  /** Until the disk has what the core had ready, nothing that may depend on it is sent. */
+  #awaitsRoom = false;
   /** The requests of this server's client that are not committed yet, by their entry's data. */
   readonly #requests = new Map<string, Reply>();
   #change: { readonly index: number; readonly term: number; readonly reply: Reply } | undefined;
@@ -132,21 +134,31 @@ export class Server implements Process<Uint8Array> {
     }
   }
 
-  /** Stores, sends and applies what the core has ready. */
+  /** Stores, sends and applies what the core has ready. Storing takes no time, unless the disk is full. */
   #work(): void {
-    const { raft } = this;
-    while (raft.hasReady()) {
-      const { entries, hardState, messages, committed } = raft.ready();
-      this.#disk.append(entries);
-      if (hardState !== undefined) this.#disk.hardState = hardState;
-      for (const message of messages) {
-        if (message.type === 'request-vote-response' && message.granted) this.#resetTimer();
-        this.#send(message);
-      }
-      for (const entry of committed) this.#apply(entry);
-      raft.advance();
+    while (!this.#awaitsRoom && this.raft.hasReady()) {
+      const ready = this.raft.ready();
+      this.#awaitsRoom = this.#host.isDiskFull && (ready.entries.length > 0 || ready.hardState !== undefined);
+      if (this.#awaitsRoom)
+        this.#host.write(
+          () => this.#execute(ready),
+          () => this.#work(),
+        );
+      else this.#execute(ready);
     }
     this.#followRole();
+  }
+
+  #execute({ entries, hardState, messages, committed }: ReturnType<Raft['ready']>): void {
+    this.#awaitsRoom = false;
+    this.#disk.append(entries);
+    if (hardState !== undefined) this.#disk.hardState = hardState;
+    for (const message of messages) {
+      if (message.type === 'request-vote-response' && message.granted) this.#resetTimer();
+      this.#send(message);
+    }
+    for (const entry of committed) this.#apply(entry);
+    this.raft.advance();
   }
 
   #apply(entry: Entry): void {
@@ -194,9 +206,10 @@ export class Server implements Process<Uint8Array> {
   }
 
   #isInLog(data: string): boolean {
-    return this.#disk
-      .stored()
-      .entries.some(entry => entry.type === 'normal' && decoder.decode(entry.data) === data);
+    const { firstIndex, lastIndex } = this.raft.status();
+    return this.raft
+      .logEntries(firstIndex, lastIndex + 1)
+      .some(entry => entry.type === 'normal' && decoder.decode(entry.data) === data);
   }
 
   /** A follower forwards them to its leader. Without a leader they wait for the next heartbeat. */

@@ -202,6 +202,9 @@ export class Group implements Schedule {
       get wallMs() {
         return now() + device.clockOffMs;
       },
+      get isDiskFull() {
+        return device.isDiskFull;
+      },
       send: (to, bytes, delayMs = 0) => {
         for (const other of this.devices)
           if (other.id === to && other !== device) this.#send(device, other, bytes, delayMs);

@@ -50,6 +50,8 @@ export interface MemberHost {
   readonly nowMs: number;
   /** The device's wall clock, which a step can set wrong. */
   readonly wallMs: number;
+  /** Then `write` waits for room. */
+  readonly isDiskFull: boolean;
   /** `delayMs`: on top of the link's own latency. */
   send(to: MemberId, bytes: Uint8Array, delayMs?: number): void;
   /** One transaction, which takes its time. */

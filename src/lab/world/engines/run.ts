@@ -4,6 +4,7 @@
  */
 import type { Action, DeviceIndex, Experiment } from '../../../recording/experiment.ts';
 import type { Booking, Request } from '../../../recording/recording.ts';
+import { hasEffect } from '../../device-faults.ts';
 import { Faults } from '../faults.ts';
 import type { Played } from '../verdicts/verdicts.ts';
 import { waysOf, Wires } from '../wires.ts';
@@ -46,7 +47,7 @@ export function runGroup(
   while (!isReady() && group.nowMs < readyWithinMs) group.run(group.nowMs + pollEveryMs);
   const beginsMs = group.nowMs;
 
-  for (const step of steps) {
+  for (const step of steps.filter(one => hasEffect(experiment, one))) {
     group.run(Math.max(group.nowMs, step.atMs));
     act(stage, step);
     engine.changed?.();
@@ -162,7 +163,7 @@ function actAt(
       const wasOpen = device.member !== undefined;
       close(stage, device);
       group.wipe(device);
-      stage.faults.expelled(index);
+      faults.wiped(index);
       if (wasOpen) open(stage, device);
       return;
     }

@@ -122,10 +122,10 @@ test(
         if (lever === undefined || words === '') continue;
         // The same value on both, at every frame: no grace.
         const cut = words.startsWith('Cut here');
-        if (words !== 'Tab is off')
+        if (words !== 'This tab is off')
           tally.hold('People and the network view agree', line.startsWith('Link off') === cut, () => at);
         if (Math.min(lever.frames, tab.frames) <= settledFrames) continue;
-        if (!tab.on) tally.hold('every link of a tab that is off', words === 'Tab is off', () => at);
+        if (!tab.on) tally.hold('every link of a tab that is off', words === 'This tab is off', () => at);
         else if (!lever.on) tally.hold('a link that is cut', cut, () => at);
         else {
           tally.hold('a link that is not cut', !cut, () => at);

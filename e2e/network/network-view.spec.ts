@@ -28,7 +28,7 @@ class View {
   }
   copy(name: string): Locator {
     return this.region
-      .getByRole('table', { name: /^How many changes/ })
+      .getByRole('table', { name: /^How many batches/ })
       .getByRole('row', { name: new RegExp(`^${name} `) });
   }
   async switchLink(name: string): Promise<void> {
@@ -79,7 +79,7 @@ test('during a partition and its healing, each device’s network view shows its
   await expect(cleos.link('Bo')).toContainText(/Silent|No link/);
   await expect(anas.link('Bo')).toContainText('Connected');
   await expect(anas.copy('Bo')).toContainText('Same as here');
-  await expect(anas.copy('Cleo')).toContainText(/Lacks \d+ change/);
+  await expect(anas.copy('Cleo')).toContainText(/Lacks \d+ batch/);
   await expect.poll(cloths).toBe(2);
   expect(await anas.cloth()).toBe(await bos.cloth());
   expect(await anas.cloth()).not.toBe(await cleos.cloth());
@@ -106,7 +106,7 @@ test('a tab that is switched off is off on its own map and silent on the others 
 }) => {
   const { ana, anas, bos, cleos } = await threeViews(server, browser);
   await ana.switchNetwork(false);
-  for (const name of ['Bo', 'Cleo']) await expect(anas.link(name)).toContainText('Tab is off');
+  for (const name of ['Bo', 'Cleo']) await expect(anas.link(name)).toContainText('This tab is off');
   await expect(anas.region.getByRole('img')).toHaveAttribute('aria-label', /This tab is off/);
   await expect(bos.link('Ana')).toContainText('Silent');
   await expect(bos.link('Cleo')).toContainText('Connected');

@@ -104,7 +104,7 @@ test('tabs have a number and a shade in every pane, and the view says that they 
   for (let more = 0; more < 2; more++) await Writer.open(context, first.page.url());
   await first.openNetworkView();
   await expect(rowsOf(first, /^Links/)).toHaveText(['Ana, tab 2', 'Ana, tab 3']);
-  for (const table of [/^How many changes/, /^Role, term/])
+  for (const table of [/^How many batches/, /^Role, term/])
     await expect(rowsOf(first, table)).toHaveText(['You, tab 1', 'Ana, tab 2', 'Ana, tab 3']);
   const discs = await first.networkView
     .locator('ws-mesh .disc')

@@ -70,7 +70,7 @@ test('each step of the README’s tour gives what it says @slow', async ({ brows
     await ana.page.waitForTimeout(10_000);
     expect(await match()).toBe(false);
     await expect(ana.pill).toContainText('server copy paused');
-    await expect(ana.networkView).toContainText('Lacks 1 change');
+    await expect(ana.networkView).toContainText('Lacks 1 batch');
     await expect(ana.page.locator('ws-people')).toContainText('1 change behind');
     await ana.switchLinks(['Bo'], true);
     await expect.poll(match).toBe(true);

@@ -2,7 +2,7 @@
 import { hueClass } from '../../base/hue-class.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { PeerStatus, SyncStatus } from '../../replica/status.ts';
-import { initialsOf, nameOf } from '../../ui/names.ts';
+import { initialsAmong, initialsOf, nameOf } from '../../ui/names.ts';
 import { Naming } from '../session/naming.ts';
 import type { PeopleSession } from '../session/space-session.ts';
 import type { Actor } from './observation.ts';
@@ -53,7 +53,13 @@ export function actorsOf(
       a.actor.name.localeCompare(b.actor.name) ||
       (a.actor.tab ?? 0) - (b.actor.tab ?? 0),
   );
-  return { self: { id: selfId, ...own, tab: tabOf(selfId, session.deviceId) }, others };
+  const self = { id: selfId, ...own, tab: tabOf(selfId, session.deviceId) };
+  const initials = initialsAmong([self.name, ...others.map(({ actor }) => actor.name)]);
+  const toldApart = (actor: Actor): Actor => ({ ...actor, initials: initials(actor.name) });
+  return {
+    self: toldApart(self),
+    others: others.map(({ actor, peer }) => ({ actor: toldApart(actor), peer })),
+  };
 }
 
 export const labelOf = ({ name, tab }: Actor): string =>
@@ -63,8 +69,8 @@ export const labelOf = ({ name, tab }: Actor): string =>
 export const ownLabelOf = ({ tab }: Actor): string =>
   tab === undefined ? strings.you : strings.tabOf(strings.you, tab);
 
-/** Two letters, or for a tab one and its number. */
-export function initialsOfActor({ name, tab }: Actor, initials = initialsOf(name)): string {
+/** Two or three letters, or for a tab one and its number. */
+export function initialsOfActor({ name, tab, initials = initialsOf(name) }: Actor): string {
   return tab === undefined ? initials : `${Array.from(initials)[0] ?? ''}${String(tab)}`;
 }
 

@@ -23,8 +23,8 @@ export interface Moment {
   readonly labels: ReadonlyMap<ReplicaId, string>;
   readonly own: RaftRow | undefined;
   readonly leader: ReplicaId | undefined;
-  /** Undefined during a joint configuration. */
-  readonly voters: readonly string[] | undefined;
+  /** The names of the voters by their ids. Undefined during a joint configuration. */
+  readonly voters: ReadonlyMap<number, string> | undefined;
 }
 
 export class EventLog {
@@ -60,7 +60,7 @@ export class EventLog {
       if (step === undefined) continue;
       add(entry.atMs, toldOf(step, by, this.#labelOf(ends.get(entry.linkId)), entry.type === 'sent'));
     }
-    for (const sentence of this.#raft(by, moment)) found.push({ atMs: nowMs, type: 'raft', sentence });
+    for (const told of this.#raft(by, moment)) found.push({ atMs: nowMs, type: 'raft', ...told });
     if (found.length > 0) this.#events = withoutRepeats([...this.#events, ...found]).slice(-eventsMax);
     return this.#events;
   }
@@ -93,7 +93,7 @@ export class EventLog {
       : { type: 'gossip', sentence: strings.gossip(name, event.state) };
   }
 
-  #raft(by: string, moment: Moment): string[] {
+  #raft(by: string, moment: Moment): Omit<Told, 'type'>[] {
     const { own, leader, voters } = moment;
     const before = this.#before;
     if (own === undefined) return [];
@@ -109,10 +109,16 @@ export class EventLog {
     if (own.role === 'pre-candidate' && before.own.role !== own.role) sentences.push(strings.preVote(by));
     if (own.role === 'candidate' && before.own.term !== own.term)
       sentences.push(strings.campaigns(by, own.term));
-    if (isNewLeader) sentences.push(strings.elected(this.#labelOf(leader), own.term));
-    if (voters !== undefined && voters.length > 0 && String(voters) !== String(before.voters))
-      sentences.push(strings.voters(voters));
-    return sentences;
+    const subject = this.#labelOf(leader);
+    const ofLeader = isNewLeader ? [strings.elected(subject, own.term)] : [];
+    // A name that arrives late changes no voter, and neither does a group that has only now been loaded.
+    const [was, is] = [before.voters, voters].map(some => [...(some?.keys() ?? [])].sort().join());
+    if (voters !== undefined && was !== '' && is !== '' && was !== is)
+      ofLeader.push(strings.voters([...voters.values()].sort()));
+    return [
+      ...sentences.map(sentence => ({ sentence })),
+      ...ofLeader.map(sentence => ({ sentence, subject })),
+    ];
   }
 }
 

@@ -47,10 +47,13 @@ const many: MeshMap = {
   margin: { x: 90, top: 32, bottom: 32 },
   isRing: true,
 };
+/** A crowd has a higher ring, so that its discs and names keep their distance. */
+const crowd: MeshMap = { ...many, height: 300 };
+const manyMax = 8;
 /** With more, names below the peers would cover each other. */
 const fewMax = 5;
 
-export const mapOf = (count: number): MeshMap => (count > fewMax ? many : few);
+export const mapOf = (count: number): MeshMap => (count > manyMax ? crowd : count > fewMax ? many : few);
 
 /** `count` positions, the first on the left: names are wide, and so are pictures. */
 export function positionsOf(count: number): readonly PlacedPeer[] {

@@ -13,8 +13,8 @@ test('a link’s label names its first obstacle: the tab being offline, our cut,
 
 test('a copy is compared in both directions', () => {
   expect(copyText({ ahead: 0, behind: 0 })).toBe('Same as here');
-  expect(copyText({ ahead: 0, behind: 1 })).toBe('Lacks 1 change');
-  expect(copyText({ ahead: 2, behind: 0 })).toBe('Has 2 changes more');
+  expect(copyText({ ahead: 0, behind: 1 })).toBe('Lacks 1 batch');
+  expect(copyText({ ahead: 2, behind: 0 })).toBe('Has 2 batches more');
   expect(copyText({ ahead: 2, behind: 5 })).toBe('Lacks 5, has 2 more');
 });
 

@@ -69,7 +69,7 @@ export function linkStrings(peer: PeerStatus, online: boolean, relayed?: Relayed
             : t('network.link.cut', 'Cut here'),
       };
     case 'off':
-      return { state, tone: 'calm', label: t('network.link.off', 'Tab is off') };
+      return { state, tone: 'calm', label: t('network.link.off', 'This tab is off') };
     default:
       return assertNever(state);
   }
@@ -93,13 +93,13 @@ export function copyText({ ahead, behind }: Pick<PeerStatus, 'ahead' | 'behind'>
       ? t('network.copy.sameAsHere', 'Same as here')
       : t(
           'network.copy.lacksChangeChanges',
-          'Lacks {behind, plural, one {{behind} change} other {{behind} changes}}',
+          'Lacks {behind, plural, one {{behind} batch} other {{behind} batches}}',
           { behind },
         );
   return behind === 0
     ? t(
         'network.copy.hasChangeChanges',
-        'Has {ahead, plural, one {{ahead} change} other {{ahead} changes}} more',
+        'Has {ahead, plural, one {{ahead} batch} other {{ahead} batches}} more',
         { ahead },
       )
     : t('network.copy.lacksHasMore', 'Lacks {behind}, has {ahead} more', { behind, ahead });

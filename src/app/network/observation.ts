@@ -12,6 +12,8 @@ export interface Actor {
   readonly id: ReplicaId;
   readonly name: string;
   readonly colour: number;
+  /** Those of its name, where two letters would be another's too. */
+  readonly initials?: string;
   /** From 1. Undefined unless its device has several tabs. */
   readonly tab: number | undefined;
 }
@@ -35,7 +37,7 @@ export interface CopyRow {
   readonly actor: Actor;
   /** Its vector clock: how many batches of each log it has. */
   readonly clock: ReadonlyMap<ReplicaId, number>;
-  /** The start of its Merkle root, in hex. Undefined if it has not sent one for this clock. */
+  /** The start of its Merkle root, in hex. Undefined if it has never sent one for this clock. */
   readonly root: string | undefined;
 }
 
@@ -69,7 +71,7 @@ export interface NetworkEvent {
     | 'raft'
     | 'fault';
   readonly sentence: string;
-  /** Who is suspected, refutes, has died or pulls. */
+  /** Who is suspected, refutes, has died or pulls; of an election or a change of voters, the leader. */
   readonly subject?: string;
 }
 

@@ -4,6 +4,7 @@
  */
 import { toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
+import { covers } from '../../clocks/vector-clock.ts';
 import type { KnownMemberStatus } from '../../replica/raft-group/view.ts';
 import type { PeerStatus, SyncStatus } from '../../replica/status.ts';
 import { nameOf } from '../../ui/names.ts';
@@ -100,7 +101,11 @@ export class Observer {
       const root = reading.roots.get(actor.id);
       const clock =
         actor === self ? reading.clock : (reading.clocks.get(actor.id) ?? new Map<ReplicaId, number>());
-      return { actor, clock: new Map(clock), root: root && toHex(root).slice(0, rootDigits) };
+      // A link that has ended takes its root along, which still is the root of the clock that we show.
+      const last = before?.observation.copies.find(row => row.actor.id === actor.id);
+      const lastRoot =
+        last !== undefined && covers(last.clock, clock) && covers(clock, last.clock) ? last.root : undefined;
+      return { actor, clock: new Map(clock), root: root ? toHex(root).slice(0, rootDigits) : lastRoot };
     });
     const raft = this.#raftRows(
       self,
@@ -108,13 +113,20 @@ export class Observer {
     );
     const naming = new Naming(session, status);
     const view = session.group.view();
-    const voters = (view?.voters ?? [])
-      .map(({ deviceId }) => (deviceId ? naming.label(deviceId) : nameOf('')))
-      .sort();
+    const voterNames = new Map(
+      view?.voters.map(({ member, deviceId }) => [member, deviceId ? naming.label(deviceId) : nameOf('')]),
+    );
+    const voters = [...voterNames.values()].sort();
     const labels = new Map(copies.map(({ actor }) => [actor.id, labelOf(actor)]));
     const leader = view?.leader?.replicaId;
     const events = this.#events.read(
-      { self: self.id, labels, own: raft[0], leader, voters: view?.isChanging === true ? undefined : voters },
+      {
+        self: self.id,
+        labels,
+        own: raft[0],
+        leader,
+        voters: view?.isChanging === true ? undefined : voterNames,
+      },
       atMs,
     );
     const observation = {

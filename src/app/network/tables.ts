@@ -102,8 +102,13 @@ export function replicationTable(
   const most = (log: ReplicaId): number => Math.max(...rows.map(({ clock }) => clock.get(log) ?? 0));
   const columnHead = (log: ReplicaId): TemplateResult => {
     const writer = writers(log);
-    return html`<th scope="col" class="figure ${writer ? colourClassOf(writer) : 'past'}">
-      <span translate="no">${writer ? initialsOfActor(writer) : log.slice(0, 3)}</span>
+    const isHere = rows.some(({ actor }) => actor.id === log);
+    return html`<th
+      scope="col"
+      class="figure ${writer && isHere ? colourClassOf(writer) : 'past'}"
+      title=${strings.logOf(writer && labelOf(writer), isHere)}
+    >
+      <span translate="no">${writer ? initialsOfActor(writer) : '?'}</span>
     </th>`;
   };
   const line = (row: CopyRow): TemplateResult =>

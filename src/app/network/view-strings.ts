@@ -17,7 +17,11 @@ export const strings = {
   commit: t('networkView.commit', 'Commit'),
 
   samePatternOn: t('networkView.samePatternOn', 'Same pattern on another screen = same content.'),
-  howManyChanges: t('networkView.howManyChanges', 'How many changes of whose log each copy has'),
+  howManyChanges: t('networkView.howManyChanges', 'How many batches of whose log each copy has'),
+  logOf: (name: string | undefined, isHere: boolean): string => {
+    if (name === undefined) return t('networkView.unknownLog', 'Log of an unknown device');
+    return isHere ? name : t('networkView.pastLog', '{name}, not running', { name });
+  },
   copy: t('networkView.copy', 'Copy'),
   thisCopy: t('networkView.thisCopy', 'This copy'),
 

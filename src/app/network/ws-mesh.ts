@@ -13,7 +13,6 @@ import { mapOf, positionsOf, shortenedNote, strokeOf, type PlacedPeer, type Poin
 import type { Actor } from './observation.ts';
 import { actorStyles } from './tables.styles.ts';
 import { base, hues } from '../../ui/base.styles.ts';
-import { initialsAmong } from '../../ui/names.ts';
 import { styles } from './ws-mesh.styles.ts';
 import { strings } from './view-strings.ts';
 
@@ -105,7 +104,7 @@ export class WsMesh extends LitElement {
     return svg`<line class="link" x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y} stroke-width=${strokeOf(link.bytesPerS)}/>`;
   }
 
-  #node({ actor, isPresent, note }: MeshNode, initials: string): TemplateResult | typeof nothing {
+  #node({ actor, isPresent, note }: MeshNode): TemplateResult | typeof nothing {
     const position = this.#positions.get(actor.id);
     if (position === undefined) return nothing;
     const { radius, lettersMax, isRing } = mapOf(this.nodes.length);
@@ -116,14 +115,13 @@ export class WsMesh extends LitElement {
       <title>${labelOf(actor)}</title>
       ${isSelf ? svg`<circle class="ring" r=${radius + 3}/>` : nothing}
       <circle class="disc" r=${radius}/>
-      <text class="initials" y="4">${initialsOfActor(actor, initials)}</text>
+      <text class="initials" y="4">${initialsOfActor(actor)}</text>
       <text class="name ${position.name.anchor}" x=${position.name.x} y=${position.name.y}>${name}</text>
       ${isRing ? nothing : svg`<text class="name note" y=${position.name.y + 12}>${shortenedNote(note)}</text>`}
     </g>`;
   }
 
   override render(): TemplateResult {
-    const initials = initialsAmong(this.nodes.map(({ actor }) => actor.name));
     const count = this.nodes.length;
     const { width, height, isRing } = mapOf(count);
     return html`<svg
@@ -135,7 +133,7 @@ export class WsMesh extends LitElement {
       <g>${this.#others()}</g>
       <g>${this.nodes.map(node => this.#link(node))}</g>
       <g class="runs"></g>
-      <g>${this.nodes.map(node => this.#node(node, initials(node.actor.name)))}</g>
+      <g>${this.nodes.map(node => this.#node(node))}</g>
     </svg>`;
   }
 }

@@ -92,7 +92,7 @@ describe('behaviour', () => {
     await open();
     await expect.element(view().getByRole('row', { name: 'You 5 7 – This copy' })).toBeVisible();
     await expect.element(view().getByRole('row', { name: 'Ana 5 7 – Same as here' })).toBeVisible();
-    await expect.element(view().getByRole('row', { name: 'Bo 5 5 – Lacks 2 changes' })).toBeVisible();
+    await expect.element(view().getByRole('row', { name: 'Bo 5 5 – Lacks 2 batches' })).toBeVisible();
   });
 
   test(
@@ -118,7 +118,7 @@ describe('behaviour', () => {
     await open();
     await view().getByRole('switch', { name: 'Network of this tab' }).click();
     session.show(status({ type: 'offline', changes: 0 }, { peers: [peer(1, { state: 'gone' })] }), ['Ana']);
-    await expect.element(view().getByRole('row', { name: /^Ana Tab is off/ })).toBeVisible();
+    await expect.element(view().getByRole('row', { name: /^Ana This tab is off/ })).toBeVisible();
     await expect.element(view().getByRole('img', { name: /This tab is off/ })).toBeVisible();
   });
 });

@@ -70,7 +70,9 @@ export class NetworkLevers implements NetworkSession {
     if (on) this.#cut.delete(peer);
     else this.#cut.add(peer);
     const linkId = this.#linkIds.get(peer);
-    if (linkId !== undefined) this.#mesh.setLink(linkId, this.#isOn(peer));
+    if (linkId === undefined) return;
+    this.#mesh.setLink(linkId, this.#isOn(peer));
+    this.#applyConditions(peer, linkId);
   }
 
   /** Returns the peers whose links it has switched. */
@@ -85,6 +87,10 @@ export class NetworkLevers implements NetworkSession {
       return [{ peer, on }];
     });
   }
+  /** The peers whose links are cut or delayed here. */
+  get faultyLinks(): ReplicaId[] {
+    return [...new Set([...this.#cut, ...this.#delays.keys()])];
+  }
   get hasCutLink(): boolean {
     return this.#cut.size > 0 || this.#company !== undefined;
   }
@@ -96,7 +102,7 @@ export class NetworkLevers implements NetworkSession {
     if (delayMs === 0) this.#delays.delete(peer);
     else this.#delays.set(peer, delayMs);
     const linkId = this.#linkIds.get(peer);
-    if (linkId !== undefined) this.#mesh.setCondition(linkId, { delayMs });
+    if (linkId !== undefined) this.#applyConditions(peer, linkId);
   }
 
   /** Faults of the network itself, as the playground makes them. Unlike a switch, they are not shown as ours. */
@@ -111,11 +117,12 @@ export class NetworkLevers implements NetworkSession {
     if (isCut(before) && !isCut(conditions)) this.#mesh.setLink(linkId, this.#isOn(peer));
     this.#applyConditions(peer, linkId);
   }
+  /** The network's faults and our own controls add up. */
   #applyConditions(peer: ReplicaId, linkId: LinkId): void {
     for (const direction of ['in', 'out'] as const) {
-      const condition = this.#conditions.get(peer)?.[direction];
-      if (condition !== undefined)
-        this.#mesh.setCondition(linkId, { ...condition, cut: condition.cut || !this.#isOn(peer) }, direction);
+      const { cut = false, delayMs = 0, loss = 0 } = this.#conditions.get(peer)?.[direction] ?? {};
+      const sum = { cut: cut || !this.#isOn(peer), delayMs: delayMs + (this.#delays.get(peer) ?? 0), loss };
+      this.#mesh.setCondition(linkId, sum, direction);
     }
   }
 
@@ -129,8 +136,6 @@ export class NetworkLevers implements NetworkSession {
     this.#ends.set(linkId, peer);
     if (!this.#isOn(peer)) this.#mesh.setLink(linkId, false);
     this.#applyConditions(peer, linkId);
-    const delayMs = this.#delays.get(peer);
-    if (delayMs !== undefined) this.#mesh.setCondition(linkId, { delayMs });
   }
 
   read(): NetworkReading {
@@ -139,8 +144,8 @@ export class NetworkLevers implements NetworkSession {
     const links = new Map<ReplicaId, LinkReading>();
     for (const peer of clocks.keys()) {
       const linkId = replica.linkOf(peer);
-      if (linkId === undefined) continue;
-      const route = this.#mesh.routeOf(linkId) ?? 'direct';
+      const route = linkId === undefined ? undefined : this.#mesh.routeOf(linkId);
+      if (linkId === undefined || route === undefined) continue;
       links.set(peer, {
         ...(route === 'direct' ? {} : { relayed: route }),
         ...(this.#mesh.traffic(linkId) ?? { inBytes: 0, outBytes: 0 }),

@@ -1,5 +1,5 @@
 /** A browser on a network where WebRTC does not get through. */
-import type { Browser, BrowserContext } from '@playwright/test';
+import type { Browser, BrowserContext, BrowserContextOptions } from '@playwright/test';
 
 /**
  * `no way`: connections may use TURN only, and there is none. `forbidden`: none can be made.
@@ -8,8 +8,9 @@ import type { Browser, BrowserContext } from '@playwright/test';
 export async function withoutWebRtc(
   browser: Browser,
   how: 'no way' | 'forbidden' | 'absent' = 'no way',
+  options: BrowserContextOptions = {},
 ): Promise<BrowserContext> {
-  const context = await browser.newContext();
+  const context = await browser.newContext(options);
   await context.addInitScript(how => {
     const Native = RTCPeerConnection;
     globalThis.RTCPeerConnection = class extends Native {

@@ -1,9 +1,11 @@
 /** The playground's faults and verdicts. */
 import { atRest } from '../../src/app/testing/at-rest.ts';
 import type { DocumentId } from '../../src/base/ids.ts';
+import { withoutWebRtc } from '../network/without-webrtc.ts';
 import { axeSource, faultsOf } from '../support/axe.ts';
 import { allowPageError } from '../support/page-errors.ts';
 import { expect, test } from '../support/test.ts';
+import { Writer } from '../support/writer.ts';
 import { narrowScreen, PlaygroundPage } from './playground-page.ts';
 
 test('a crash says no goodbye, a restart has its disk, and a link is cut in one direction @rest', async ({
@@ -39,6 +41,70 @@ test('a crash says no goodbye, a restart has its disk, and a link is cut in one 
   await expect(playground.editor('Bo')).not.toContainText('unheard');
   await playground.press('Heal');
   await expect(playground.editor('Bo')).toContainText('unheard');
+});
+
+test('on relayed links a crash is silent, a restart is no news, and Heal repairs every fault @rest', async ({
+  browser,
+  server,
+}) => {
+  const context = await withoutWebRtc(browser, 'no way', narrowScreen);
+  const playground = await PlaygroundPage.open(context, server.url);
+  const { page, events } = playground;
+  await expect(page.getByRole('banner')).toContainText('window, linked through the server');
+  const frames = await page.getByRole('main').boundingBox();
+  const name = (await page
+    .getByRole('article')
+    .filter({ hasText: 'follower' })
+    .first()
+    .getAttribute('aria-label'))!;
+  await playground.choose(name, 'Crash');
+  await expect(events).toContainText(`suspects ${name}: phi`);
+  await expect(events).toContainText(`${name} is dead`);
+  await expect(events).not.toContainText(/has left|link has ended/);
+  await playground.press('Restart from disk');
+  await expect(playground.status(name)).toHaveText('follower');
+  await expect(events).not.toContainText(/voters change|is elected/);
+
+  await page.getByRole('switch', { name: `Network of ${name}` }).click();
+  await playground.choose(name, 'Crash');
+  const other = await playground.frame(name === 'Ana' ? 'Bo' : 'Ana');
+  await other.evaluate(() => {
+    const { session } = globalThis.peerloom!;
+    for (const { replicaId } of session.status().peers) session.setLink(replicaId, false);
+  });
+  await expect(page.getByRole('banner')).not.toContainText('WebRTC');
+  await playground.press('Heal');
+  await playground.press('Restart from disk');
+  await playground.type(name, ' back');
+  for (const one of ['Ana', 'Bo', 'Cleo']) await expect(playground.editor(one)).toContainText('Tent back');
+  expect(await page.getByRole('main').boundingBox()).toEqual(frames);
+});
+
+test('a frame’s link opens nothing on the real device, and an invitation opens in a frame @rest', async ({
+  browser,
+  server,
+}) => {
+  const context = await browser.newContext(narrowScreen);
+  const playground = await PlaygroundPage.open(context, server.url);
+  const link = await (await playground.frame('Ana')).evaluate(() => globalThis.peerloom!.session.shareLink());
+  const tab = await context.newPage();
+  await tab.goto(link);
+  await expect(tab.getByText('runs only there')).toBeVisible();
+  const names = await tab.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
+  expect(names.filter(name => name?.startsWith('playground/') !== true)).toEqual([]);
+
+  const real = await Writer.open(await browser.newContext(), server.url, 'Zoe');
+  await real.type('Elsewhere.');
+  const cleo = await playground.frame('Cleo');
+  await cleo.evaluate(() => void (location.hash = '#/home'));
+  await playground
+    .app('Cleo')
+    .locator('input[name=link]')
+    .fill(await real.shareLink());
+  await playground.page.keyboard.press('Enter');
+  await expect(playground.editor('Cleo')).toContainText('Elsewhere.');
+  await expect(playground.status('Cleo')).toHaveText('in another space');
+  await playground.play('Write on both sides', 3);
 });
 
 test('the devices start on a host that drops .html @rest', async ({ browser, server }) => {

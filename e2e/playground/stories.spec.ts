@@ -71,6 +71,29 @@ test('the five stories, one after another, on five devices @rest', async ({ brow
   await playground.isSound(6);
 });
 
+test('a story follows sides that the user changes, and asks for what it needs @rest', async ({
+  browser,
+  server,
+}) => {
+  const playground = await PlaygroundPage.open(await browser.newContext(narrowScreen), server.url);
+  const { story } = playground;
+  await playground.begin('Tag and untag');
+  await expect(story).toContainText('1 of 5');
+  await playground.press('Partition…');
+  await playground.press('Ana on side B');
+  await expect(story).toContainText('2 of 5');
+  await playground.press('Bo on side B');
+  await playground.page.keyboard.press('Escape');
+  await playground.press('Do it for me');
+  await expect(story).toContainText('On Cleo, remove the same tag');
+  await playground.choose('Cleo', 'Crash');
+  await expect(story).toContainText('Cleo has crashed. Restart it.');
+  await playground.press('Do it for me');
+  await expect(story).toContainText('On Cleo, remove the same tag');
+  await playground.finish(3, 5);
+  await expect(story).toContainText(/All count 1: .* The tag stays/);
+});
+
 test('the boat story shows the minority’s waiting request without scrolling @rest', async ({
   browser,
   server,

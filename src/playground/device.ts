@@ -30,6 +30,8 @@ export interface Reading {
   readonly observation: Observation;
   readonly isOnline: boolean;
   readonly hasServer: boolean;
+  /** A link is cut or delayed in its own network view. */
+  readonly hasLinkFaults: boolean;
   readonly links: { readonly direct: number; readonly relayed: number };
   /** Equal on two devices if and only if they have the same batches. */
   readonly fingerprint: string;
@@ -61,6 +63,10 @@ export interface RunningApp extends Actions {
   readonly spaceId: string;
   read(): Reading;
   setNetwork(isOn: boolean): void;
+  /** Switches the device and its links on, and takes their delays away. */
+  repairNetwork(): void;
+  /** Leaves its space for that of this invitation. */
+  open(invitation: string): void;
   /** The replica is not told: it has to notice. */
   setConditions(peer: ReplicaId, conditions: LinkConditions): void;
   /** Stops without a word to anybody. */

@@ -2,7 +2,10 @@
 import { publicAddressHeader } from '../../net/signaling.ts';
 import { appRoot } from './app-root.ts';
 
-let publicRoot = appRoot;
+/** What links into this app begin with. Those of a playground's device lead to its own page, which runs nowhere else. */
+export const linkRoot =
+  appRoot + (document.querySelector<HTMLMetaElement>('meta[name=peerloom-links]')?.content ?? '');
+let publicRoot = linkRoot;
 
 /** Whether no other device can open this link, no matter who gets it. */
 export const isLocalOnly = (link: string): boolean =>
@@ -14,7 +17,7 @@ export const forOthers = (link: string): string =>
 
 /** Asks the server, since the page may be an offline copy from before it had that option. Without an answer, nothing changes. */
 export async function findPublicRoot(): Promise<void> {
-  if (!isLocalOnly(appRoot)) return;
+  if (!isLocalOnly(appRoot) || linkRoot !== appRoot) return;
   const request = {
     method: 'HEAD',
     cache: 'no-store',

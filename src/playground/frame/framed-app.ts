@@ -60,6 +60,7 @@ export class FramedApp implements RunningApp {
       observation,
       isOnline: !isSwitchedOff(this.#session.spaceId),
       hasServer: network.servers().length > 0,
+      hasLinkFaults: network.faultyLinks.length > 0,
       links: { direct, relayed: routes.length - direct },
       fingerprint: toHex(replica.fingerprint()),
       content,
@@ -157,6 +158,18 @@ export class FramedApp implements RunningApp {
 
   setNetwork(isOn: boolean): void {
     this.#session.setNetwork(isOn);
+  }
+  repairNetwork(): void {
+    const session = this.#session;
+    for (const peer of session.network.faultyLinks) {
+      session.network.setDelay(peer, 0);
+      session.setLink(peer, true);
+    }
+    if (isSwitchedOff(session.spaceId)) session.setNetwork(true);
+  }
+  open(invitation: string): void {
+    history.replaceState(null, '', invitation);
+    location.reload();
   }
   setConditions(peer: ReplicaId, conditions: LinkConditions): void {
     this.#session.network.setConditions(peer, conditions);

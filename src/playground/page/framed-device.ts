@@ -2,7 +2,7 @@
 import type { Actor, RaftRow } from '../../app/network/observation.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { languageKey } from '../../ui/language.ts';
-import type { FrameHost, Reading, RunningApp } from '../device.ts';
+import type { FrameHost, Reading, RunningApp, SampleDocument } from '../device.ts';
 import { copyDisk } from './disks.ts';
 
 /** Peers give a silent link up after 10 s. Until then a crashed frame stays, since removing it closes its links. */
@@ -22,7 +22,7 @@ interface Disk {
 type DeviceState =
   | { readonly type: 'starting' | 'crashed' }
   /** Somebody has opened another space in its frame. */
-  | { readonly type: 'elsewhere' }
+  | { readonly type: 'elsewhere'; readonly app: RunningApp }
   | { readonly type: 'running'; readonly app: RunningApp; readonly reading: Reading };
 
 export class FramedDevice {
@@ -42,6 +42,10 @@ export class FramedDevice {
   readonly #waiting: ((app: RunningApp) => void)[] = [];
   #disk: Disk;
   #prefixes = 0;
+  /** The last edit counts of the apps that ran before this one. */
+  readonly #earlierEdits: Reading['edits'][] = [];
+  /** The network was healed while no app ran here. */
+  #isRepairDue = false;
 
   constructor(ports: DevicePorts) {
     this.name = ports.profile.name;
@@ -67,6 +71,19 @@ export class FramedDevice {
     return { id: this.replicaId ?? (this.name as ReplicaId), ...this.#ports.profile, tab: undefined };
   }
 
+  /** How often this device has edited a document, through all its crashes. */
+  editsOf(document: SampleDocument): number {
+    return this.#earlierEdits.reduce(
+      (sum, edits) => sum + edits[document],
+      this.reading?.edits[document] ?? 0,
+    );
+  }
+
+  repairNetwork(): void {
+    this.#isRepairDue = true;
+    if (this.app !== undefined) this.run(this.app);
+  }
+
   /** From its disk. */
   start(): void {
     if (this.host !== undefined) return;
@@ -86,6 +103,8 @@ export class FramedDevice {
   }
   /** Reads the app. */
   run(app: RunningApp): void {
+    if (this.#isRepairDue) app.repairNetwork();
+    this.#isRepairDue = false;
     const reading = app.read();
     this.replicaId = reading.observation.self.id;
     this.#become({ type: 'running', app, reading });
@@ -94,8 +113,8 @@ export class FramedDevice {
   whenRunning(): Promise<RunningApp> {
     return new Promise(resolve => (this.app === undefined ? this.#waiting.push(resolve) : resolve(this.app)));
   }
-  leaveAlone(): void {
-    this.#become({ type: 'elsewhere' });
+  leaveAlone(app: RunningApp): void {
+    this.#become({ type: 'elsewhere', app });
   }
 
   crash(): void {
@@ -120,7 +139,7 @@ export class FramedDevice {
   }
   /** Crashes, and starts from a copy of its backup. */
   async restore(): Promise<void> {
-    if (this.backup === undefined) return;
+    if (this.backup === undefined || !this.canRestore) return;
     const disk = await this.#copyOf(this.backup);
     this.crash();
     if (this.host !== undefined) return;
@@ -138,6 +157,7 @@ export class FramedDevice {
   }
 
   #become(state: DeviceState): void {
+    if (state.type !== 'running' && this.reading !== undefined) this.#earlierEdits.push(this.reading.edits);
     this.state = state;
     this.#ports.changed(this);
   }

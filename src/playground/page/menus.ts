@@ -100,7 +100,7 @@ export function deviceMenu(
   return menu(
     `menu-${name}`,
     `Faults of ${name}`,
-    html`${state.type === 'crashed' ? item('Restart from disk', () => playground.restart(device)) : item('Crash', () => playground.crash(device), !isRunning)}
+    html`${state.type === 'crashed' ? item('Restart from disk', () => playground.restart(device)) : item('Crash', () => playground.crash(device), !playground.canCrash(device))}
       ${item('Back up the disk', () => attempt(device.backUp()), !isRunning)}
       ${backup === undefined ? nothing : item('Restore the backup', () => attempt(playground.restore(device)), !device.canRestore)}
       ${backup === undefined || device.canRestore ? nothing : html`<p>Raft is safe only if a voter keeps its disk.</p>`}

@@ -37,6 +37,9 @@ export class NetworkFaults {
     if (fault === undefined) this.#links.delete(`${from}>${to}`);
     else this.#links.set(`${from}>${to}`, fault);
   }
+  get hasLossyLinks(): boolean {
+    return [...this.#links.values()].some(fault => fault !== 'slow');
+  }
   get hasLinkFaults(): boolean {
     return this.#links.size > 0;
   }

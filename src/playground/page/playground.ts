@@ -1,5 +1,6 @@
 /** The devices of one playground, the faults between them, and what was seen of them. The screen only draws this. */
 import { withoutRepeats } from '../../app/network/event-log.ts';
+import { labelOf } from '../../app/network/actors.ts';
 import type { NetworkEvent } from '../../app/network/observation.ts';
 import type { VoterCount } from '../../services/bookings/who-confirms.ts';
 import type { Reading, RunningApp } from '../device.ts';
@@ -12,7 +13,7 @@ const eventsMax = 200;
 /** Several devices report one event, each when it hears of it. */
 const sameEventWithinMs = 4000;
 const sameEventKey = ({ type, subject, sentence }: NetworkEvent): string =>
-  subject === undefined ? sentence : `${type} ${subject}`;
+  subject === undefined || type === 'raft' ? sentence : `${type} ${subject}`;
 
 export const nowMs = (): number => performance.timeOrigin + performance.now();
 
@@ -66,7 +67,7 @@ export class Playground {
     this.#founder ??= app;
     this.#founded(app);
     if (app.spaceId === this.#founder.spaceId) device.run(app);
-    else device.leaveAlone();
+    else device.leaveAlone(app);
     this.#applyFaults();
   }
   #changed(device: FramedDevice): void {
@@ -106,10 +107,20 @@ export class Playground {
     const sides = this.faults.sidesOf(this.devices.map(({ name }) => name));
     return sides.map(side => this.devices.filter(({ name }) => side.includes(name)));
   }
+  /** A device is switched off, or has cut or delayed a link in its own network view. */
+  get hasOwnFaults(): boolean {
+    return this.readings.some(({ isOnline, hasLinkFaults }) => !isOnline || hasLinkFaults);
+  }
   get hasNetworkFault(): boolean {
-    return (
-      this.sides.length > 1 || this.faults.hasLinkFaults || this.readings.some(({ isOnline }) => !isOnline)
-    );
+    return this.losesMessages || this.faults.hasLinkFaults;
+  }
+  /** It has a fault other than our slow links. */
+  get losesMessages(): boolean {
+    return this.sides.length > 1 || this.faults.hasLossyLinks || this.hasOwnFaults;
+  }
+  /** Before that, the founder may not have stored the space. */
+  canCrash({ app }: FramedDevice): boolean {
+    return app !== undefined && this.readyMs !== undefined;
   }
   get areCopiesEqual(): boolean {
     return this.#verdicts.copies(this.readings, nowMs()).tone === 'safe';
@@ -120,7 +131,10 @@ export class Playground {
   /** Of all devices, oldest first. */
   eventsSince(sinceMs: number): NetworkEvent[] {
     const seen = this.readings
-      .flatMap(({ observation }) => observation.events)
+      .flatMap(({ observation: { events, self } }) =>
+        // A follower may learn long afterwards what its leader did.
+        events.filter(({ type, subject }) => type !== 'raft' || (subject ?? labelOf(self)) === labelOf(self)),
+      )
       .filter(({ atMs }) => atMs >= sinceMs);
     const own = this.#ownEvents.filter(({ atMs }) => atMs >= sinceMs);
     return [...own, ...withoutRepeats(seen, sameEventWithinMs, sameEventKey)].sort((a, b) => a.atMs - b.atMs);
@@ -154,12 +168,24 @@ export class Playground {
   }
   /** Repairs the network. A device that has crashed stays down. */
   heal(): void {
+    const hadFault = this.hasNetworkFault;
     this.faults.heal();
-    for (const { app, reading } of this.devices) if (reading?.isOnline === false) app?.setNetwork(true);
-    this.#fault('The network heals');
+    for (const device of this.devices) device.repairNetwork();
+    if (hadFault) this.#fault('The network heals');
+  }
+  repairAll(): void {
+    for (const device of this.devices) this.bringBack(device);
+    this.heal();
+  }
+  /** Restarts a device that has crashed, or opens our space on one that has left it. */
+  bringBack(device: FramedDevice): void {
+    const { state } = device;
+    if (state.type === 'crashed') this.restart(device);
+    else if (state.type === 'elsewhere' && this.#founder !== undefined)
+      state.app.open(this.#founder.invitation);
   }
   crash(device: FramedDevice): void {
-    if (device.app === undefined) return;
+    if (!this.canCrash(device)) return;
     device.crash();
     this.#fault(`${device.name} crashes`);
   }
@@ -168,8 +194,9 @@ export class Playground {
     this.#fault(`${device.name} restarts from its disk`);
   }
   async restore(device: FramedDevice): Promise<void> {
+    const { restores } = device;
     await device.restore();
-    this.#fault(`${device.name} restarts from its backup`);
+    if (device.restores > restores) this.#fault(`${device.name} restarts from its backup`);
   }
 
   #fault(sentence: string): void {

@@ -13,12 +13,6 @@ export function problemOf(playground: Playground): string | undefined {
     return 'The signaling server does not answer. Links that are up go on, but no new one can be made.';
   if (!('RTCPeerConnection' in globalThis))
     return 'WebRTC is not available in this browser. The devices are linked through the server instead.';
-  if (
-    isSettled &&
-    online.some(({ links }) => links.relayed > 0) &&
-    online.every(({ links }) => links.direct === 0)
-  )
-    return 'WebRTC does not get through here. The devices are linked through the server instead.';
   if (readyMs === undefined && nowMs() - startedMs > readyWithinMs && !playground.hasNetworkFault)
     return 'The devices have not all met yet. If this lasts, press Start over.';
   return undefined;

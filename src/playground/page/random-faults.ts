@@ -28,7 +28,7 @@ export class RandomFaults {
   /** Repairs everything, so that the copies can be seen to converge. */
   stop(): void {
     clearInterval(this.#timer);
-    this.#repair();
+    this.#playground.repairAll();
   }
 
   /** What is drawn never depends on the devices' state, so a seed repeats its faults. */
@@ -53,17 +53,11 @@ export class RandomFaults {
     const linkFault = this.#pick(linkFaults);
     const isRepair = this.#steps % (3 * stepsPerFault) === 2 * stepsPerFault;
     const kind = this.#pick(['partition', 'link', 'switch', 'crash'] as const);
-    if (isRepair) this.#repair();
+    if (isRepair) this.#playground.repairAll();
     else if (kind === 'partition') playground.splitOff([device, peer]);
     else if (kind === 'link') playground.setLinkFault(device, [peer], linkFault);
     else if (kind === 'switch') playground.setNetwork(device, false);
     else playground.crash(device);
-  }
-
-  #repair(): void {
-    const playground = this.#playground;
-    for (const device of playground.devices) if (device.state.type === 'crashed') playground.restart(device);
-    playground.heal();
   }
 
   #pick<Item>(items: readonly Item[]): Item {

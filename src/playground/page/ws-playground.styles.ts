@@ -51,13 +51,22 @@ export const styles = css`
     border-color: var(--thread);
     background: var(--thread-soft);
   }
+  /* It lies over the panes, so it moves nothing. */
   .problem {
+    position: fixed;
+    inset: auto 16px 44px;
+    z-index: 2;
     color: var(--broken);
     font-weight: 600;
   }
   .problem span {
     display: block;
+    width: fit-content;
+    margin-inline: auto;
     padding: 8px 16px;
+    border: 1px solid currentColor;
+    border-radius: var(--radius-2);
+    background: var(--sheet);
   }
   .try {
     min-height: 44px;
@@ -143,7 +152,11 @@ export const styles = css`
     text-align: center;
   }
   article > .links {
-    padding: 4px 2px 0;
+    position: absolute;
+    inset: auto 1px 1px;
+    padding: 2px 8px;
+    border-radius: 0 0 var(--radius-2) var(--radius-2);
+    background: var(--sheet);
     font-size: 13px;
     color: var(--broken);
   }
@@ -204,6 +217,15 @@ export const styles = css`
     min-height: 0;
     overflow: auto;
     scrollbar-color: var(--line) transparent;
+  }
+  /* All of a log's cells fit, the newest included. */
+  .body .log {
+    display: flex;
+    gap: 1px;
+  }
+  .body .log span {
+    flex: 0 1 19px;
+    min-width: 11px;
   }
   .body .who > * {
     white-space: nowrap;

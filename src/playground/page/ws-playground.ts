@@ -23,6 +23,14 @@ const drawEveryMs = 200;
 const numberWords = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight'];
 const marks = { safe: '✓', waiting: '◌', broken: '✕' } as const;
 
+function routesOf({ readings }: Playground): string {
+  const routes = [
+    readings.some(({ links }) => links.direct > 0) && 'by WebRTC',
+    readings.some(({ links }) => links.relayed > 0) && 'through the server',
+  ].filter(route => route !== false);
+  return routes.length === 0 ? '' : `, linked ${routes.join(' and ')}`;
+}
+
 @customElement('ws-playground')
 export class WsPlayground extends LitElement {
   static override styles = [base, hues, tableStyles, styles];
@@ -99,7 +107,6 @@ export class WsPlayground extends LitElement {
 
   #top(playground: Playground | undefined): TemplateResult {
     const count = numberWords[playground?.devices.length ?? 0] ?? '';
-    const isDirect = playground?.readings.some(({ links }) => links.direct > 0) === true;
     const controls = (shown: Playground): TemplateResult =>
       html`<button
           type="button"
@@ -128,9 +135,7 @@ export class WsPlayground extends LitElement {
         </button>`;
     return html`<header class="top">
       <h1>Peerloom Playground</h1>
-      <small
-        >${playground && `${count} real devices in this window${isDirect ? ', linked by WebRTC' : ''}`}</small
-      >
+      <small>${playground && `${count} real devices in this window${routesOf(playground)}`}</small>
       ${playground && controls(playground)}
       <button type="button" class="button" @click=${() => this.#attempt(this.#startOver())}>
         Start over
@@ -156,11 +161,11 @@ export class WsPlayground extends LitElement {
     const { story, random } = this;
     return html`<aside class="try" aria-label="Things to try">
       <p aria-live="polite">${this.#storyText()}</p>
-      ${story === undefined || story.current.done === true || story.number === 0 ? nothing : html`<small>${story.number} of ${story.story.stepCount}</small>`}
+      ${story === undefined || story.isFinished || story.number === 0 ? nothing : html`<small>${story.number} of ${story.story.stepCount}</small>`}
       <button
         type="button"
         class="button"
-        ?hidden=${story === undefined || story.current.done === true}
+        ?hidden=${story === undefined || story.isFinished}
         aria-disabled=${story?.canRun === true ? 'false' : 'true'}
         @click=${() => story && this.#attempt(story.run())}
       >
@@ -180,8 +185,7 @@ export class WsPlayground extends LitElement {
     if (story === undefined)
       return html`<b>Split them, and watch them heal</b> Each frame is the real app, with its own keys and
         disk. Nothing here touches your own spaces.`;
-    const { current } = story;
-    return html`<b>${story.story.title}</b> ${current.done === true ? current.value : current.value.text}`;
+    return html`<b>${story.story.title}</b> ${story.instruction.text}`;
   }
 }
 

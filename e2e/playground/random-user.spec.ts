@@ -66,7 +66,12 @@ async function expectPanesTrue(playground: PlaygroundPage): Promise<void> {
       const real = await frames.evaluate(({ contentWindow }: HTMLIFrameElement) => {
         const { session } = (contentWindow as unknown as typeof globalThis).peerloom!;
         const { role, term } = session.group.view()!;
-        return { root: [...session.replica.durableRoot], isOn: session.status().online, role, term };
+        return {
+          root: [...session.network.read().roots.get(session.replica.replicaId)!],
+          isOn: session.status().online,
+          role,
+          term,
+        };
       });
       expect(root).toBe(toHex(Uint8Array.from(real.root)).slice(0, 4));
       expect(status === 'switched off').toBe(!real.isOn);

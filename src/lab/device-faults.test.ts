@@ -56,8 +56,8 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
       const offering = devices.filter(device => faultsOf(experiment, device).includes(fault as DeviceFault));
       const differs = (device: number) => {
         const [faulty, sound] = runsAt(device);
-        return (
-          seenOf(play(experiment, faulty)) !== seenOf(sound.length === 0 ? plain : play(experiment, sound))
+        return [experiment, story.experiment].some(
+          one => seenOf(play(one, faulty)) !== seenOf(play(one, sound)),
         );
       };
       expect.soft(offering.some(differs), fault).toBe(offering.length > 0);
@@ -77,7 +77,10 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
     expect(arrived([])).not.toEqual([]);
     for (const steps of [all('cut'), all('held'), [apart]]) expect.soft(arrived(steps)).toEqual([]);
     expect(arrived([...all('cut'), apart, { atMs: atMs + 1, type: 'heal' }])).not.toEqual([]);
-    expect(sent(all('lossy')).some(({ isLost }) => isLost)).toBe(true);
+    // A run of few messages may be lucky.
+    const loses = (seed: string) =>
+      play({ ...experiment, seed }, all('lossy')).messages.some(({ isLost }) => isLost);
+    expect(['a', 'b', 'c', 'd'].some(loses)).toBe(true);
     const takesMs = arrived(all('slow')).map(({ sentMs, arrivedMs }) => arrivedMs! - sentMs);
     expect(Math.min(...takesMs)).toBeGreaterThanOrEqual(500);
   });

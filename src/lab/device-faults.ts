@@ -45,8 +45,11 @@ type Setting = Pick<Experiment, 'rules' | 'devices'>;
 
 export function faultsOf({ rules, devices }: Setting, device: DeviceIndex): readonly DeviceFault[] {
   const { protocol, group } = rules;
-  if (protocol === undefined) return group === undefined ? particular : writes();
-  return ofProtocols[protocol.name]?.(device, protocol.settings, devices.length) ?? [];
+  if (protocol !== undefined)
+    return ofProtocols[protocol.name]?.(device, protocol.settings, devices.length) ?? [];
+  if (group !== undefined) return writes();
+  // It takes two others to tell each something else.
+  return particular.filter(fault => fault !== 'lie' || devices.length > 2);
 }
 
 export function hasEffect(setting: Setting, action: Action): boolean {

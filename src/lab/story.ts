@@ -165,10 +165,12 @@ export function underRules(experiment: Experiment, rules: Rules, story?: Story):
   const settings = isOwnProtocol ? rules.protocol?.settings : undefined;
   const devices = (settings && story?.devicesOf?.(settings)) ?? experiment.devices;
   const exists = (device: DeviceIndex): boolean => device < devices.length;
-  const added = [...devices.keys()].slice(experiment.devices.length);
   const steps = experiment.steps.flatMap((step): Step | readonly Step[] => {
     if (step.type === 'part') {
       const sides = step.groups.map(group => group.filter(exists)).filter(({ length }) => length > 0);
+      const added = [...devices.keys()]
+        .slice(experiment.devices.length)
+        .filter(one => !sides.flat().includes(one));
       const [largest] = sides.toSorted((a, b) => b.length - a.length);
       return { ...step, groups: sides.map(side => (side === largest ? [...side, ...added] : side)) };
     }

@@ -37,11 +37,11 @@ async function ofExport(library, name, kB) {
 export default [
   ofApp('first editable page', firstPage, 365),
   ofApp('offline copy', offlineCopy, 1852),
-  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 285),
+  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 291),
   ...catalogues.map(file => ofApp(file, [file], 47)),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),
-  await ofExport('space', 'openSpace', 208),
+  await ofExport('space', 'openSpace', 214),
   await ofExport('crdt', 'GCounter', 5),
   await ofExport('consensus', 'FencedResource', 5),
   await ofExport('replication', 'quorumPresets', 5),

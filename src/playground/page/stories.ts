@@ -242,16 +242,14 @@ const oneBoat: Story = {
     const hasAsked: Test = device => isAlone(device) && requestsOn(device, 'waiting').length > 0;
     const hasBoat: Test = device => leads(device) && requestsOn(device, 'confirmed').length > 0;
     const toBook = (): Instruction => {
-      const { leader, devices, faults } = playground;
+      const [leader, waiting] = opposites(playground, leads, isAlone) ?? [];
       // The first device made the sheet, and the editing controls push its slots out of a small frame.
-      const alone = devices.findLast(
-        device => isAlone(device) && faults.sideOf(device.name) !== faults.sideOf(leader?.name ?? ''),
-      );
-      if (alone === undefined || !isSplit()) return toElect();
+      const alone = playground.sides.find(side => side.some(device => device === waiting))?.at(-1);
+      if (leader === undefined || alone === undefined) return toElect();
       if (requestsOn(alone, 'confirmed').length === 0 && requestsOn(leader, 'other').length === 0)
         return {
-          text: `Book the ${boat} on ${alone.name} and on ${leader?.name ?? ''}.`,
-          run: () => [alone, leader].forEach(device => device?.app?.book(boat)),
+          text: `Book the ${boat} on ${alone.name} and on ${leader.name}.`,
+          run: () => [alone, leader].forEach(device => device.app?.book(boat)),
         };
       return {
         text: `The ${boat} is taken already. Press Heal, and cancel the requests for it.`,

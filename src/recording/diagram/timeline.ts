@@ -198,17 +198,16 @@ export class Timeline {
   happenings(kinds: ReadonlySet<MessageKind>): readonly Happening[] {
     if (this.#happenings?.kinds === kinds) return this.#happenings.list;
     const { knots, faults, beginsMs } = this.recording;
+    const messagesThat = (arrive: boolean): Happening[] =>
+      this.messages
+        .filter(({ kind, arrivedMs }) => kinds.has(kind) && (arrivedMs !== undefined) === arrive)
+        .map(message => ({ type: 'message', message, atMs: message.arrivedMs ?? message.sentMs }));
     const list = [
       ...faults.map((fault): Happening => ({ type: 'fault', fault, atMs: fault.fromMs })),
-      ...this.messages
-        .filter(({ kind }) => kinds.has(kind))
-        .map((message): Happening => ({
-          type: 'message',
-          message,
-          atMs: message.arrivedMs ?? message.sentMs,
-        })),
+      ...messagesThat(true),
       ...knots.map((knot): Happening => ({ type: 'knot', knot, atMs: knot.atMs })),
       ...this.bars.map((booking): Happening => ({ type: 'booking', booking, atMs: booking.fromMs })),
+      ...messagesThat(false),
     ]
       .filter(({ atMs }) => atMs >= beginsMs)
       .sort((a, b) => a.atMs - b.atMs);

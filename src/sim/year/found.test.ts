@@ -77,7 +77,7 @@ test('[BOOK6] [GUEST20] [GUEST21] closing sign-ups, replies and booking for othe
 });
 
 test('[BOOK8] [BOOK9] [BOOK10] every decision keeps the sheet’s rules as the decider knew them', async () => {
-  const { violation, counts } = await runRules(planRules('1'));
+  const { violation, counts } = await runRules(planRules('2'));
   expect(violation).toBeUndefined();
   expect(Object.keys(counts).sort()).toEqual(['promotions', 'refusals', 'removals', 'takenChecks']);
 });

@@ -1,5 +1,5 @@
 /** UI strings about one person's changes, and about undoing them. */
-import type { Action } from '../../workspace/changes/list-changes.ts';
+import type { Action } from '../../workspace/changes/batch-changes.ts';
 import type { Effect } from '../../workspace/changes/plan-undo.ts';
 import { t } from '../../ui/messages.ts';
 

@@ -37,6 +37,12 @@ export interface PastText {
   readonly laterMarks: readonly MarkOp[];
 }
 
+/** Consecutive characters that the same operations have deleted, if any. */
+export interface EditedText extends KnownText {
+  /** The ids of the deletions. Empty: they are shown. */
+  readonly deletedBy: readonly OpId[];
+}
+
 const pageUnits = 256;
 
 export class RecentHistory {
@@ -84,7 +90,7 @@ export class RecentHistory {
       const deletion = { start, end: start + op.length, by, counter, edit };
       if (this.#deletions.get(replicaId)?.push(deletion) === undefined)
         this.#deletions.set(replicaId, [deletion]);
-      if (start < this.#startOf(replicaId)) this.#unchecked.push({ replicaId, start, end: deletion.end });
+      if (start < this.startOf(replicaId)) this.#unchecked.push({ replicaId, start, end: deletion.end });
     }
   }
 
@@ -112,17 +118,12 @@ export class RecentHistory {
 
   #compare(views: readonly View[]): ComparedStretch[] {
     this.#candidates ??= this.#findCandidates();
-    return compareViews(this.#candidates, views, (replicaId, start, end) => {
-      let text = '';
-      for (let counter = start; counter < end; counter++)
-        text += String.fromCharCode(this.#letterAt(replicaId, counter) - 1);
-      return text;
-    });
+    return compareViews(this.#candidates, views, (...ids) => this.#textOf(...ids));
   }
 
   stateAt(version: TextVersion): PastText {
     const live = this.#text.extras?.marks.ops() ?? [];
-    const older = live.filter(({ id }) => id.counter < this.#startOf(id.replicaId));
+    const older = live.filter(({ id }) => id.counter < this.startOf(id.replicaId));
     const has = ({ id }: MarkOp): boolean => id.counter < (version.get(id.replicaId) ?? 0);
     return {
       shown: this.compare([version]),
@@ -145,7 +146,37 @@ export class RecentHistory {
       );
   }
 
-  #startOf(replicaId: ReplicaId): number {
+  /** In text order, all that is shown or that these operations have deleted. */
+  *edited(): Iterable<EditedText> {
+    this.#candidates ??= this.#findCandidates();
+    const { deleted } = this.#viewOf(this.ends);
+    for (const { replicaId, start, end } of this.#candidates) {
+      const ranges = deleted.get(replicaId) ?? [];
+      const isDeleted = (ranges[firstAfter(ranges, start)] ?? end) < end;
+      const deletions = isDeleted
+        ? (this.#deletions.get(replicaId) ?? []).filter(one => one.start < end && one.end > start)
+        : [];
+      const ends = deletions.flatMap(one => [one.start, one.end]).filter(at => start < at && at < end);
+      let from = start;
+      for (const to of new Set([...ends.sort((a, b) => a - b), end])) {
+        const deletedBy = deletions
+          .filter(one => one.start <= from && from < one.end)
+          .map(({ by, counter }) => ({ replicaId: by, counter }));
+        yield { id: { replicaId, counter: from }, text: this.#textOf(replicaId, from, to), deletedBy };
+        from = to;
+      }
+    }
+  }
+
+  #textOf(replicaId: ReplicaId, start: number, end: number): string {
+    let text = '';
+    for (let counter = start; counter < end; counter++)
+      text += String.fromCharCode(this.#letterAt(replicaId, counter) - 1);
+    return text;
+  }
+
+  /** The first counter of a log that these operations have. */
+  startOf(replicaId: ReplicaId): number {
     return this.#isWhole ? 0 : (this.#starts.get(replicaId) ?? Infinity);
   }
 
@@ -176,7 +207,7 @@ export class RecentHistory {
     const version = new Map<ReplicaId, number>();
     const deleted = new Map<ReplicaId, readonly number[]>();
     for (const { replicaId } of this.#text.tree.agents.all()) {
-      version.set(replicaId, named.get(replicaId) ?? this.#startOf(replicaId));
+      version.set(replicaId, named.get(replicaId) ?? this.startOf(replicaId));
       const ranges: [number, number][] = [];
       for (const { start, end, by, counter, edit } of this.#deletions.get(replicaId) ?? [])
         if (counter < (named.get(by) ?? 0) && skippedEdits?.has(edit) !== true) ranges.push([start, end]);

@@ -11,7 +11,9 @@ import type { OpId } from '../../crdt/context.ts';
 import { decodeTextOps } from '../../crdt/text/codec.ts';
 import type { TextVersion } from '../../crdt/text/history.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
+import { idAt } from '../../crdt/text/id-range.ts';
 import type { TextChange, TextOp } from '../../crdt/text/messages.ts';
+import { passagesOf, type Passage } from '../../crdt/text/passages.ts';
 import { RecentHistory, type PastText } from '../../crdt/text/recent-history.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import { changesOf } from '../../crdt/text/versions.ts';
@@ -64,6 +66,14 @@ export interface ApartRange extends KnownText {
   readonly theirs: boolean;
   /** Authors on the other side who wrote or deleted them. */
   readonly writers: readonly ReplicaId[];
+}
+
+/** Characters, with the moments of a timeline that have touched them. */
+interface EditedPiece extends KnownText {
+  /** Undefined if they are older. */
+  readonly writtenIn: Moment | undefined;
+  /** Empty if they are shown. */
+  readonly deletedIn: readonly Moment[];
 }
 
 /**
@@ -150,6 +160,47 @@ export class TextTimeline {
   }
   deletedWith(id: OpId): readonly KnownText[] {
     return this.#history.deletedWith(id);
+  }
+
+  /** What differs between two versions, each given by a number of moments or by itself. */
+  passages(...ends: readonly [number | TextVersion, number | TextVersion]): Passage[] {
+    const compared = this.#history.compare(
+      ends.map(end => (typeof end === 'number' ? this.#versionAt(end) : end)),
+    );
+    return passagesOf(
+      compared.map(({ id, text, shownIn: [was = false, is = false] }) => ({ id, text, was, is })),
+    );
+  }
+
+  /** In text order, all that is shown or that its moments have deleted. */
+  *edited(): Iterable<EditedPiece> {
+    const byLog = new Map<ReplicaId, Moment[]>();
+    for (const moment of this.moments())
+      if (byLog.get(moment.name)?.push(moment) === undefined) byLog.set(moment.name, [moment]);
+    const momentOf = (id: OpId): Moment | undefined => {
+      const own = id.counter >= this.#history.startOf(id.replicaId) ? (byLog.get(id.replicaId) ?? []) : [];
+      let low = 0;
+      let high = own.length;
+      while (low < high) {
+        const middle = (low + high) >> 1;
+        if ((own[middle] as Moment).end <= id.counter) low = middle + 1;
+        else high = middle;
+      }
+      return own[low];
+    };
+    for (const { id, text, deletedBy } of this.#history.edited()) {
+      const deletedIn = deletedBy.flatMap(by => momentOf(by) ?? []);
+      // It was deleted before the history was erased.
+      if (deletedIn.length < deletedBy.length) continue;
+      for (let at = 0; at < text.length;) {
+        const first = idAt(id, at);
+        const writtenIn = momentOf(first);
+        const start = this.#history.startOf(id.replicaId);
+        const end = (writtenIn?.end ?? (first.counter < start ? start : Infinity)) - id.counter;
+        yield { id: first, text: text.slice(at, end), writtenIn, deletedIn };
+        at = end;
+      }
+    }
   }
 
   /** The changes from now to that version; undefined as above. */

@@ -1,18 +1,10 @@
 /** Lists what one person did. It reads only the ends of that person's logs, whatever the space's age (WHO4). */
-import type { DeviceId, DocumentId, SpaceId } from '../../base/ids.ts';
-import { mapCode } from '../../crdt/document/kinds.ts';
-import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
-import type { ListOp } from '../../crdt/list/messages.ts';
-import type { MVSetOp } from '../../crdt/registers/messages.ts';
-import { documentEngine } from '../../replica/documents/document-engine.ts';
-import type { Replica } from '../../replica/replica.ts';
+import type { DeviceId, SpaceId } from '../../base/ids.ts';
 import type { LogReader } from '../../space/reading/log-reader.ts';
-import { documentSection, textSection, type Batch } from '../../sync/batch.ts';
+import type { Batch } from '../../sync/batch.ts';
 import { span } from '../../sync/numbers.ts';
-import { derivedNodeKeys, meaningOf, sectionsOf } from './personal-edits.ts';
+import { changesIn, type Action } from './batch-changes.ts';
 import { SpaceLayout, type Subject } from './space-layout.ts';
-
-export type Action = 'changed' | 'created' | 'renamed' | 'moved' | 'deleted' | 'restored' | 'emptied';
 
 /**
  * Equal actions on one subject (a document, or the list of documents or of files), without a pause. Times are
@@ -24,7 +16,6 @@ export interface ListedChange {
   readonly fromMs: number;
   toMs: number;
 }
-type SingleChange = Pick<ListedChange, 'subject' | 'action'>;
 
 export interface ChangeList {
   /** The latest first. */
@@ -63,51 +54,6 @@ export async function readBackwards(
   return hasStopped;
 }
 
-function actionOnEntry(field: string | undefined, { ops }: EditEntry): Action {
-  if (field === 'kind') return 'created';
-  if (field === 'title') return 'renamed';
-  if (field === 'folder') return 'moved';
-  if (field === 'purged') return 'emptied';
-  const { value } = ops.at(-1) as MVSetOp;
-  return Array.isArray(value) && value[2] === true ? 'deleted' : 'restored';
-}
-
-function reorderedBy({ ops }: EditEntry, replica: Replica, layout: SpaceLayout): SingleChange[] {
-  const order = replica.document(layout.catalogueId).list('order');
-  return (ops as readonly ListOp[]).flatMap(op => {
-    const id = 'element' in op ? order.get(order.indexOf(op.element) ?? order.length) : undefined;
-    const subject = typeof id === 'string' ? layout.subjectOf(id as DocumentId) : undefined;
-    return subject === undefined ? [] : { subject, action: 'moved' };
-  });
-}
-
-function changesIn(
-  batch: Batch,
-  replica: Replica,
-  layout: SpaceLayout,
-  devices: readonly DeviceId[],
-): SingleChange[] {
-  return sectionsOf(batch, replica).flatMap(
-    ({ documentId, kind, operations, isPersonal }): SingleChange[] => {
-      const whole = layout.subjectOf(documentId);
-      if (!isPersonal || whole === undefined) return [];
-      if (kind === textSection) return [{ subject: whole, action: 'changed' }];
-      const read = kind === documentSection ? documentEngine.read(operations, batch.replicaId) : undefined;
-      return (read?.ok === true ? read.value.entries : []).flatMap((entry): SingleChange[] => {
-        const path = pathOf(entry.container);
-        const subject = layout.subjectOf(documentId, path);
-        const meaning = meaningOf(path, devices, entry.type === 'edit' ? entry.ops : []);
-        // A device also ends guest links by itself, after a key rotation.
-        if (subject === undefined || meaning === undefined || meaning === 'guest-link') return [];
-        if (entry.type !== 'edit' || entry.container.kind === mapCode) return [];
-        if (entry.ops.every(op => 'key' in op && derivedNodeKeys.has(op.key))) return [];
-        if (path[0] === 'order') return reorderedBy(entry, replica, layout);
-        return [{ subject, action: path[0] === 'documents' ? actionOnEntry(path[2], entry) : 'changed' }];
-      });
-    },
-  );
-}
-
 /** The changes in the `spanMs` up to the person's latest one. A stamp beyond `nowMs` hides no earlier change. */
 export async function listChanges(
   reader: LogReader,
@@ -122,8 +68,8 @@ export async function listChanges(
   const hasStopped = await readBackwards(reader, devices, batch => {
     const { wallMs } = batch.stamp;
     if (wallMs < sinceMs) return false;
-    for (const change of changesIn(batch, reader.replica, layout, devices).reverse()) {
-      found.push({ ...change, fromMs: wallMs, toMs: wallMs });
+    for (const { subject, action } of changesIn(batch, reader.replica, layout, devices).reverse()) {
+      found.push({ subject, action, fromMs: wallMs, toMs: wallMs });
       sinceMs = Math.max(sinceMs, Math.min(wallMs, nowMs) - spanMs);
     }
     return true;

@@ -1,0 +1,157 @@
+/** Reads from the log what unseen batches have changed in a document. Older history costs nothing. */
+import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import { keyOf } from '../../base/values.ts';
+import type { KnownText } from '../../crdt/text/deleted-text.ts';
+import { passagesOf, textOfPieces, type Passage, type Stretch } from '../../crdt/text/passages.ts';
+import type { Moment } from '../../replica/documents/text-timeline.ts';
+import type { LogReader } from '../../space/reading/log-reader.ts';
+import { readTimeline } from '../../space/reading/read-timeline.ts';
+import { span } from '../../sync/numbers.ts';
+import type { Batch } from '../../sync/batch.ts';
+import { changesIn, type Detail, type SingleChange } from './batch-changes.ts';
+import type { SpaceLayout } from './space-layout.ts';
+import { boardTree } from '../model/board.ts';
+import { noteIdOf, nodeOfNote } from '../model/notes.ts';
+import { nodeOf } from '../model/edits.ts';
+import type { Span } from './unseen-spans.ts';
+
+/** What the person wrote while apart stands before the unseen batches, and may have deleted the same words. */
+const ownBatchesMax = 2048;
+
+export type Authored = Pick<Moment, 'replicaId' | 'wallMs'>;
+
+export interface Fact extends Authored, Omit<SingleChange, 'subject'> {
+  /** The card, column, answer or slot that it is about. */
+  readonly key: string | undefined;
+}
+
+function factsIn(batch: Batch, { replica }: LogReader, layout: SpaceLayout, documentId: DocumentId): Fact[] {
+  const { replicaId, stamp } = batch;
+  const device = replica.deviceOf(replicaId);
+  const keyIn = (detail: Detail | undefined): string | undefined => {
+    if (detail?.type !== 'note') return detail && 'key' in detail ? detail.key : undefined;
+    const node = nodeOfNote(replica.document(documentId), boardTree, detail.noteId);
+    return node && keyOf(node);
+  };
+  return changesIn(batch, replica, layout, device === undefined ? [] : [device]).flatMap(
+    ({ subject, ...change }) =>
+      subject === documentId ? { ...change, key: keyIn(change.detail), replicaId, wallMs: stamp.wallMs } : [],
+  );
+}
+
+/** Equal for facts of which only the later one is worth telling. */
+function topicOf({ action, detail, key, replicaId }: Fact): string {
+  const place = action === 'restored' ? 'deleted' : action;
+  const type = detail?.type === 'deleted' ? 'moved' : detail?.type;
+  const whose = detail !== undefined && key === undefined ? replicaId : key;
+  return [place, type, whose, detail?.type === 'set' ? detail.field : ''].join();
+}
+
+/** Of each topic the last fact. What is new has no other changes, and what came and went has none at all. */
+function netOf(facts: readonly Fact[]): Fact[] {
+  const last = [...new Map(facts.map(fact => [topicOf(fact), fact])).values()];
+  const created = last.filter(({ action }) => action === 'created');
+  const deleted = last.filter(({ action }) => action === 'deleted');
+  if (created.length + deleted.length > 0)
+    return created.length + deleted.length > 1 ? [] : [...created, ...deleted];
+  const keysOf = (type: Detail['type']) =>
+    new Set(last.flatMap(({ detail, key }) => (detail?.type === type ? key : [])));
+  const [added, gone] = [keysOf('added'), keysOf('deleted')];
+  const wasListed =
+    facts.find(({ action }) => action === 'deleted' || action === 'restored')?.action === 'deleted';
+  return last.filter(({ action, detail, key }) => {
+    if (action === 'emptied' || (action === 'restored' && wasListed)) return false;
+    if (added.has(key)) return !gone.has(key) && detail?.type === 'added';
+    return !gone.has(key) || detail?.type === 'deleted';
+  });
+}
+
+/** The log indexes of a span's batches. None if the log no longer has them, as after an erasure. */
+function logIndexesOf({ log }: LogReader, { log: name, from, to }: Span): number[] {
+  const end = Math.min(to, log.clock.get(name) ?? 0);
+  return from < end ? span(from, end).map(sequence => log.logIndexIn(name, sequence)) : [];
+}
+
+/** In the order of delivery. */
+export async function readFacts(
+  reader: LogReader,
+  layout: SpaceLayout,
+  documentId: DocumentId,
+  spans: readonly Span[],
+): Promise<Fact[]> {
+  const facts: Fact[] = [];
+  const logIndexes = spans.flatMap(one => logIndexesOf(reader, one)).sort((a, b) => a - b);
+  for await (const some of reader.read(logIndexes))
+    for (const { batch } of some) facts.push(...factsIn(batch, reader, layout, documentId));
+  return netOf(facts);
+}
+
+/** All that happened to a card, oldest first. What one person did to one field in a row is one fact. */
+export async function readCardHistory(
+  reader: LogReader,
+  layout: SpaceLayout,
+  boardId: DocumentId,
+  key: string,
+): Promise<Fact[]> {
+  const node = nodeOf(key);
+  const found = new Map<number, Fact[]>();
+  for (const id of node === undefined ? [] : [boardId, noteIdOf(boardId, node)])
+    for await (const some of reader.stream(0, reader.replica.delivered.length, id))
+      for (const { batch, logIndex } of some) {
+        const facts = factsIn(batch, reader, layout, boardId).filter(fact => fact.key === key);
+        const added = facts.filter(({ detail }) => detail?.type === 'added');
+        if (facts.length > 0) found.set(logIndex, added.length > 0 ? added : facts);
+      }
+  const all = [...found].sort(([a], [b]) => a - b).flatMap(([, facts]) => facts);
+  const isTyped = ({ detail }: Fact): boolean => detail?.type !== 'moved' && detail?.type !== 'deleted';
+  return all.filter((fact, at) => {
+    const next = all[at + 1];
+    return !isTyped(fact) || next?.replicaId !== fact.replicaId || topicOf(next) !== topicOf(fact);
+  });
+}
+
+/** The passages that lead from the text last seen to the present one, but for repairs that change no word. */
+export async function readPassages(
+  reader: LogReader,
+  documentId: DocumentId,
+  spans: readonly Span[],
+): Promise<Passage<Authored>[]> {
+  const unseen = new Set(spans.flatMap(one => logIndexesOf(reader, one)));
+  const from = [...unseen].reduce((least, at) => Math.min(least, at), reader.replica.delivered.length);
+  const timeline = await readTimeline(reader, documentId, Math.max(0, from - ownBatchesMax));
+  const isUnseen = (moment: Moment | undefined): boolean =>
+    moment !== undefined && (moment.isAutomatic ? moment.at >= from : unseen.has(moment.at));
+  const passages = passagesOf(
+    Array.from(timeline.edited(), ({ id, text, writtenIn, deletedIn }): Stretch<Moment> => {
+      const is = deletedIn.length === 0;
+      const was = !isUnseen(writtenIn) && deletedIn.every(isUnseen);
+      return { id, text, was, is, cause: is ? writtenIn : deletedIn[0] };
+    }),
+  );
+  // What a repair has changed, it has changed because of their edits.
+  const last = timeline.moments().findLast(({ at, isAutomatic }) => unseen.has(at) && isAutomatic !== true);
+  return withoutRepairs(passages).map(passage => {
+    const causes = passage.causes.filter(({ isAutomatic }) => isAutomatic !== true);
+    return { ...passage, causes: causes.length > 0 || last === undefined ? causes : [last] };
+  });
+}
+
+const wordsIn = (pieces: readonly KnownText[]): string =>
+  textOfPieces(pieces).replace(/[\s\p{P}\p{S}]/gu, '');
+
+/** Leaves out what repairs alone have done, if they changed only spaces and marks, or moved words that were seen. */
+function withoutRepairs(passages: readonly Passage<Moment>[]): Passage<Moment>[] {
+  const repairs = new Set(passages.filter(({ causes }) => causes.every(({ isAutomatic }) => isAutomatic)));
+  const taken = new Set([...repairs].map(({ removed }) => wordsIn(removed))).add('');
+  const put = new Set([...repairs].map(({ added }) => wordsIn(added))).add('');
+  const changesNoWord = ({ removed, added }: Passage): boolean =>
+    put.has(wordsIn(removed)) && taken.has(wordsIn(added));
+  return passages.filter(passage => !repairs.has(passage) || !changesNoWord(passage));
+}
+
+export const idsOf = (pieces: readonly KnownText[]) =>
+  pieces.map(({ id, text }) => ({ target: id, length: text.length }));
+
+export const authorsOf = (changes: readonly Authored[]): ReplicaId[] => [
+  ...new Set(changes.map(({ replicaId }) => replicaId)),
+];

@@ -13,6 +13,7 @@ export const FEATURES = [
   ['boards and polls', 'app/documents', 'src/app/documents/documents.test.ts'],
   ['booking sheets', 'app/documents', 'src/app/documents/bookings/ws-bookings.test.ts'],
   ['languages', 'app/offline', 'e2e/languages/languages.spec.ts › the browser’s language'],
+  ['unseen changes', 'app/news', 'src/app/news/unseen/unseen.test.ts'],
   ['news', 'app/news', 'src/app/news/news.test.ts'],
   ['search', 'app/search', 'src/app/search/finder.test.ts'],
   ['settings, backup and restore', 'app/settings', 'src/app/settings/ws-storage.test.ts a file that is read in'],

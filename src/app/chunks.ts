@@ -58,6 +58,7 @@ export const load = {
   paper: () => import('./export/print.ts'),
 
   // On first use.
+  unseenMarks: () => import('./news/unseen/page-marks.ts'),
   /** In a space that has files, or gets one. */
   attachments: () => import('./attachments/attachments.ts'),
   author: () => Promise.all([import('./history/ws-author.ts'), loadTimeline()]),

@@ -15,7 +15,7 @@ type Cleaner = (session: SpaceSession, store: BrowserStore) => void;
 const cleaners: Readonly<Record<NonNullable<BrowserStore['quotes']>, Cleaner | undefined>> = {
   log: undefined,
   undo: forgetUndo,
-  news: session => newsOf(session).dismiss(({ type }) => type !== 'notice'),
+  news: session => newsOf(session).forgetErased(),
   drafts: forgetDrafts,
 };
 

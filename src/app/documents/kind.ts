@@ -109,6 +109,8 @@ export type Screen = (shown: Shown) => TemplateResult;
 export interface DocumentElement extends LitElement {
   /** Scrolls to a search result, by the key that `partsOf` gave it. `opens`: also opens it, if it can be. */
   reveal?(key: string, opens?: boolean): void;
+  /** Marks the items that others have changed since the person last saw them. */
+  markUnseen?(keys: ReadonlySet<string>): void;
 }
 
 /** What each printed page of a sheet is for. */

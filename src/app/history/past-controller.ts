@@ -11,6 +11,8 @@ declare global {
     'moment-chosen': CustomEvent<Past | null>;
     /** Someone left the past: they went back to now, or restored what is shown. */
     'past-left': CustomEvent<null>;
+    /** Where in the page's text. */
+    'passage-put-back': CustomEvent<number>;
   }
 }
 
@@ -18,6 +20,7 @@ interface Host extends LitElement {
   readonly session: SpaceSession | undefined;
   /** The document on screen. */
   readonly shown: DocumentId | undefined;
+  readonly page: { keepInSight(at: number): void } | null;
 }
 
 export class PastController {
@@ -30,6 +33,7 @@ export class PastController {
     space.addEventListener('tab-changed', ({ detail }) => {
       if (detail !== 'history') this.leave();
     });
+    space.addEventListener('passage-put-back', ({ detail }) => space.page?.keepInSight(detail));
     space.addEventListener('people-hidden', () => this.leave());
     space.addEventListener('past-left', () => {
       this.leave();
@@ -50,10 +54,6 @@ export class PastController {
   render(): TemplateResult | typeof nothing {
     const { session, shown } = this.#space;
     if (this.past === undefined || session === undefined || shown === undefined) return nothing;
-    return html`<ws-past
-      .history=${session.pageOf(shown).history}
-      .past=${this.past}
-      .session=${session}
-    ></ws-past>`;
+    return html`<ws-past .page=${session.pageOf(shown)} .past=${this.past} .session=${session}></ws-past>`;
   }
 }

@@ -29,38 +29,6 @@ export function periodsOf(moments: readonly PastMoment[]): readonly Period[] {
   return periods;
 }
 
-/** A piece of an old text: unchanged, or inserted or deleted in this period. */
-export interface PastPiece {
-  readonly type: 'kept' | 'added' | 'removed';
-  readonly text: string;
-}
-
-/**
- * `after` in pieces. `changes` turned `before` into `after`. They are in text order, and each
- * applies to the text that the ones before it left.
- */
-export function piecesOf(
-  before: string,
-  after: string,
-  changes: readonly { readonly from: number; readonly to: number; readonly insert: string }[],
-): readonly PastPiece[] {
-  const pieces: PastPiece[] = [];
-  const push = (type: PastPiece['type'], text: string): void => {
-    if (text !== '') pieces.push({ type, text });
-  };
-  let [old, now] = [0, 0];
-  for (const { from, to, insert } of changes) {
-    push('kept', after.slice(now, from));
-    old += from - now;
-    push('removed', before.slice(old, old + to - from));
-    old += to - from;
-    push('added', insert);
-    now = from + insert.length;
-  }
-  push('kept', after.slice(now));
-  return pieces;
-}
-
 /** How many characters were inserted and deleted. */
 export function countsOf(
   changes: readonly { readonly from: number; readonly to: number; readonly insert: string }[],

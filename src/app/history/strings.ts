@@ -67,5 +67,12 @@ export const strings = {
   stillWriting: t('history.stillWriting', 'This disk is still writing; try again in a moment.'),
   close: t('history.close', 'Close this version'),
   restore: t('history.restore', 'Restore this version'),
+  restoreAnyway: t('history.restoreAnyway', 'Restore anyway'),
+  removesLater: (count: number, names: string) =>
+    t(
+      'history.removesLater',
+      'This removes {count, plural, one {# word} other {# words}} written later by {names}.',
+      { count, names },
+    ),
   text: t('history.text', 'Text'),
 } as const;

@@ -4,10 +4,11 @@
  * of the log before it was counted, the changes stay unknown.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
-import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
+import { hasPersonalEdit, isAutomatic } from '../../replica/documents/automatic-edits.ts';
 import { textsIn } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { SyncStatus } from '../../replica/status.ts';
+import { noteIdPrefix } from '../../workspace/model/note-ids.ts';
 import type { Written } from '../session/document-session.ts';
 import type { AuthorOf } from './moments.ts';
 
@@ -38,18 +39,31 @@ const countedMax = 4096;
 export function countedInChanges(
   status: SyncStatus,
   replica: Pick<Replica, 'delivered' | 'deviceOf' | 'deviceId'>,
+  catalogueId: DocumentId,
 ): SyncStatus {
   const { delivered } = replica;
   const from = Math.max(0, delivered.length - countedMax);
   const latest = (count: number, isOwn = false): number => {
-    const batches: Moment[] = [];
-    for (let at = delivered.length - 1; at >= from && batches.length < count; at--) {
+    /** By document. A card's note counts with its board. */
+    const batches = new Map<string, Moment[]>();
+    let found = 0;
+    for (let at = delivered.length - 1; at >= from && found < count; at--) {
       const batch = delivered.at(at);
       if (batch === undefined) break;
-      if (!isOwn || replica.deviceOf(batch.replicaId) === replica.deviceId)
-        batches.push({ replicaId: batch.replicaId, wallMs: batch.stamp.wallMs });
+      if (isOwn && replica.deviceOf(batch.replicaId) !== replica.deviceId) continue;
+      found++;
+      const { body, replicaId, stamp } = batch;
+      const sections = body.type === 'operations' ? body.sections : [];
+      const edited = sections.filter((_section, index) => !isAutomatic(sections, index));
+      for (const key of new Set(edited.map(({ documentId }) => noteIdPrefix(documentId)))) {
+        const moment = { replicaId, wallMs: stamp.wallMs };
+        if (batches.get(key)?.push(moment) === undefined) batches.set(key, [moment]);
+      }
     }
-    return Math.max(Math.min(count, 1), changesIn(batches));
+    // Creating a document, or taking a name, edits the catalogue beside what the person has in mind.
+    if (batches.size > 1) batches.delete(noteIdPrefix(catalogueId));
+    const changes = [...batches.values()].reduce((sum, moments) => sum + changesIn(moments), 0);
+    return Math.max(Math.min(count, 1), changes);
   };
   const { pill, peers, devices } = status;
   return {

@@ -5,35 +5,47 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { EditorView } from '@codemirror/view';
-import { hueClass } from '../../base/hue-class.ts';
+import { wordsOf, type Passage } from '../../crdt/text/passages.ts';
+import { nameOf } from '../../ui/names.ts';
+import type { MarkedPassage } from '../news/unseen/passage-marks.ts';
+import { placeOf, putBack } from '../news/unseen/put-back.ts';
 import { ImageStore } from '../images/image-store.ts';
-import type { PageHistory } from '../session/document-session.ts';
+import type { PageHistory, PageSession } from '../session/document-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { pastView } from './past-view.ts';
-import { piecesOf, periodsOf, type PastPiece } from './periods.ts';
-import { base, hues } from '../../ui/base.styles.ts';
+import { periodsOf } from './periods.ts';
+import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { Past } from './named-versions.ts';
-import { whenOf } from '../../ui/format.ts';
+import { listOf, whenOf } from '../../ui/format.ts';
 import { strings } from './strings.ts';
 import { styles } from './ws-past.styles.ts';
 
 @customElement('ws-past')
 export class WsPast extends LitElement {
-  static override styles = [base, hues, styles];
+  static override styles = [base, styles];
 
-  @property({ attribute: false }) history: PageHistory | undefined;
+  @property({ attribute: false }) page: PageSession | undefined;
   /**
    * The version to show: after this many moments (batches that edited the page; at least one), or a named
    * version.
    */
   @property({ attribute: false }) past: Past = 1;
   /** The pictures of the space. */
-  @property({ attribute: false }) session: Pick<SpaceSession, 'valuesOf' | 'subscribeDocuments'> | undefined;
+  @property({ attribute: false }) session:
+    | Pick<SpaceSession, 'valuesOf' | 'subscribeDocuments' | 'writerOf'>
+    | undefined;
   @state() private refused = false;
-  #pieces: readonly PastPiece[] = [];
+  /** The question that is asked before others' later words are removed. */
+  @state() private question: string | undefined;
+  #text = '';
+  #passages: readonly Passage[] = [];
   #view: EditorView | undefined;
   #imageStore: ImageStore | undefined;
+
+  get history(): PageHistory | undefined {
+    return this.page?.history;
+  }
 
   constructor() {
     super();
@@ -48,28 +60,41 @@ export class WsPast extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     const { history, past } = this;
-    if (history === undefined || !(changed.has('history') || changed.has('past'))) return;
+    if (history === undefined || !(changed.has('page') || changed.has('past'))) return;
     this.refused = false;
-    if (typeof past === 'object') {
-      this.#pieces = [{ type: 'kept', text: history.versionText(past.version) ?? '' }];
-      return;
-    }
+    this.question = undefined;
+    this.#text = typeof past === 'object' ? (history.versionText(past.version) ?? '') : history.textAt(past);
+    this.#passages = [];
+    if (typeof past === 'object') return;
     const { from } = this.#period(history) ?? { from: past - 1 };
     // All of the first version is new, so nothing in it is highlighted.
-    this.#pieces =
-      from === 0 && history.start === 0
-        ? [{ type: 'kept', text: history.textAt(past) }]
-        : piecesOf(history.textAt(from), history.textAt(past), history.changes(from, past));
+    if (from > 0 || history.start > 0) this.#passages = history.passages(from, past);
+  }
+  #marked(passage: Passage): MarkedPassage {
+    const { at, removed, added } = wordsOf(passage);
+    const restore = (page: PageSession): void => {
+      putBack(page, passage);
+      tell(this, 'past-left');
+      tell(this, 'passage-put-back', placeOf(page, { ...passage, added: passage.removed }).at);
+    };
+    return {
+      at,
+      removed,
+      added: added.length === 0 ? [] : [{ from: at, to: at + added.length }],
+      label: '',
+      putBack: () => this.page && restore(this.page),
+    };
   }
   protected override updated(changed: PropertyValues<this>): void {
     const box = this.renderRoot.querySelector('.text');
-    if (box === null || !(changed.has('history') || changed.has('past'))) return;
+    if (box === null || !(changed.has('page') || changed.has('past'))) return;
     const { scrollTop = 0 } = this.#view?.scrollDOM ?? {};
     this.#view?.destroy();
     this.#imageStore ??= this.session && new ImageStore(this.session);
     const { history, past } = this;
     const orders = history?.tableOrdersAt(typeof past === 'object' ? past.version : past);
-    this.#view = pastView(this.renderRoot as ShadowRoot, this.#pieces, this.#imageStore, orders);
+    const marked = this.#passages.map(passage => this.#marked(passage));
+    this.#view = pastView(this.renderRoot as ShadowRoot, this.#text, marked, this.#imageStore, orders);
     box.append(this.#view.dom);
     this.#view.scrollDOM.scrollTop = scrollTop;
   }
@@ -79,8 +104,29 @@ export class WsPast extends LitElement {
     return periodsOf(history.moments().slice(0, count)).at(-1);
   }
 
+  /** Says whose words restoring would remove. Undefined if they are only the person's own. */
+  #questionOf(history: PageHistory): string | undefined {
+    const { past, session } = this;
+    const others = history
+      .passages(Infinity, typeof past === 'object' ? past.version : past)
+      .flatMap(({ removed }) => removed)
+      .flatMap(({ id, text }) => {
+        const writer = session?.writerOf(id.replicaId);
+        return writer?.self === false && text.trim() !== ''
+          ? { name: nameOf(writer.profile.name), text }
+          : [];
+      });
+    const words = others.reduce((sum, { text }) => sum + text.trim().split(/\s+/).length, 0);
+    const names = [...new Set(others.map(({ name }) => name))];
+    return words === 0 ? undefined : strings.removesLater(words, listOf(names));
+  }
+
   #restore(history: PageHistory): void {
     const { past } = this;
+    // Asked again if they have written more meanwhile.
+    const asked = this.question;
+    this.question = this.#questionOf(history);
+    if (this.question !== undefined && this.question !== asked) return;
     const isDone = typeof past === 'object' ? history.restoreVersion(past.version) : history.restore(past);
     if (isDone) tell(this, 'past-left');
     else this.refused = true;
@@ -100,13 +146,14 @@ export class WsPast extends LitElement {
               : strings.version(last, whenOf(last.wallMs, Date.now()), bold)
           }
           ${this.refused ? html`<span role="alert">${strings.stillWriting}</span>` : nothing}
+          ${this.question === undefined ? nothing : html`<span role="alert">${this.question}</span>`}
         </p>
         <button type="button" class="button" @click=${() => tell(this, 'past-left')}>${strings.close}</button>
         <button type="button" class="button primary" @click=${() => this.#restore(history)}>
-          ${strings.restore}
+          ${this.question === undefined ? strings.restore : strings.restoreAnyway}
         </button>
       </header>
-      <div class="text ${hueClass(last.profile.colour)}"></div>
+      <div class="text"></div>
     </section>`;
   }
 }

@@ -7,7 +7,7 @@ import { MergeWatch } from './merge-watch.ts';
 test('a partition that begins right after a first connection is noticed', () => {
   const line = new Line(5);
   const [ana, bo] = line.ends;
-  const watch = new MergeWatch(ana.replica);
+  const watch = new MergeWatch(ana.replica, crypto.randomUUID());
   const alone = (atMs: number) =>
     watch.note({ pill: { type: 'offline', changes: 0 }, peers: [] }, atMs, atMs);
   const pill = { type: 'together', holding: 2, known: 2, keeping: false, signaling: 'connected' } as const;
@@ -35,7 +35,7 @@ test('a partition that begins right after a first connection is noticed', () => 
 
 test('a tab that wrote nothing while it was alone reads no history when it meets somebody', () => {
   const [{ replica }] = new Line(5).ends;
-  const [watch, past] = [new MergeWatch(replica), vi.spyOn(replica, 'readFurther')];
+  const [watch, past] = [new MergeWatch(replica, crypto.randomUUID()), vi.spyOn(replica, 'readFurther')];
   const pill = { type: 'together', holding: 2, known: 2, keeping: false, signaling: 'connected' } as const;
   watch.note({ pill: { type: 'offline', changes: 0 }, peers: [] }, 0, 0);
   for (const atMs of [10_000, 12_000]) watch.note({ pill, peers: [] }, atMs, atMs);
@@ -48,7 +48,7 @@ test.each(['through', 'connected'] as const)(
   state => {
     const line = new Line(5);
     const [ana, bo] = line.ends;
-    const watch = new MergeWatch(ana.replica);
+    const watch = new MergeWatch(ana.replica, crypto.randomUUID());
     const pill = { type: 'together', holding: 1, known: 2, keeping: false, signaling: 'connected' } as const;
     const note = (atMs: number, status: Pick<PeerStatus, 'state' | 'behind'>) =>
       watch.note({ pill, peers: [{ ...peer(1), ahead: 0, ...status }] }, atMs, atMs);
@@ -83,7 +83,7 @@ const beginnings: Record<
 test.each(Object.entries(beginnings))('a merge is reported although %s', (_name, begin) => {
   const line = new Line(5);
   const [ana, bo] = line.ends;
-  const watch = new MergeWatch(ana.replica);
+  const watch = new MergeWatch(ana.replica, crypto.randomUUID());
   const pill = { type: 'together', holding: 2, known: 2, keeping: false, signaling: 'connected' } as const;
   const together = (atMs: number, behind: number) =>
     watch.note({ pill, peers: [{ ...peer(1), ahead: 0, behind }] }, atMs, atMs);

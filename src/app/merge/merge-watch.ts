@@ -1,12 +1,13 @@
 /**
  * Detects when this tab has reconnected after being cut off from all peers, and counts what was merged. It
  * has caught up when a connected peer has acknowledged its edits, none has anything that it lacks, and nothing
- * has arrived for a moment.
+ * has arrived for a moment. A partition in which it has written outlasts a reload.
  */
 import type { Divergence } from '../../replica/log/divergence.ts';
 import { divergenceSince } from '../../replica/log/divergence.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { SyncStatus } from '../../replica/status.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 
 /** The others' clocks arrive with their first heartbeat. */
 const backForMs = 1500;
@@ -31,20 +32,35 @@ interface Partition {
    */
   fork: number;
   hasWritten: boolean;
+  /** The number of that edit's batch in this tab's log, where `fork` is from before a reload. */
+  readonly sequence?: number;
 }
+
+type Log = Pick<Replica, 'replicaId' | 'delivered' | 'readFurther' | 'batchLog'>;
 
 export class MergeWatch {
   /** The last merge in which both sides wrote. */
   merge: WatchedMerge | undefined;
-  readonly #replica: Pick<Replica, 'replicaId' | 'delivered' | 'readFurther'>;
+  readonly #replica: Log;
+  /** Under it, the partition is stored as its time and the number of this tab's first batch in it. */
+  readonly #key: string;
   #partition: Partition | undefined;
   #back: { readonly sinceMs: number; readonly wallMs: number } | undefined;
   /** Since `#partition`, a peer has had exactly what this tab had. */
   #wasLevel = false;
   #grown = { count: 0, atMs: 0 };
 
-  constructor(replica: Pick<Replica, 'replicaId' | 'delivered' | 'readFurther'>) {
+  constructor(replica: Log, key: string) {
     this.#replica = replica;
+    this.#key = key;
+    const [wallMs = 0, sequence] = (storedPreference(key) ?? '').split(' ').map(Number);
+    if (sequence !== undefined && sequence >= 0)
+      this.#partition = { wallMs, fork: 0, hasWritten: true, sequence };
+  }
+
+  #endPartition(): void {
+    if (this.#partition?.hasWritten === true) keepChoice(this.#key, '');
+    this.#partition = undefined;
   }
 
   /** The tab is back, and time alone may complete the merge. */
@@ -55,10 +71,10 @@ export class MergeWatch {
   /** Call it whenever the status may have changed, and often while `isSettling`. True: there is a new merge. */
   note({ pill, peers }: Pick<SyncStatus, 'pill' | 'peers'>, nowMs: number, wallMs: number): boolean {
     const { delivered } = this.#replica;
-    if (this.#back === undefined) this.#findOwnEdit();
+    if (this.#back === undefined || this.#partition?.sequence !== undefined) this.#findOwnEdit();
     if (pill.type === 'offline' || pill.type === 'alone') {
       // A short reconnection also ends the disconnection before it, if that had nothing to merge.
-      if (this.#back !== undefined && this.#hadNothingToMerge()) this.#partition = undefined;
+      if (this.#back !== undefined && this.#hadNothingToMerge()) this.#endPartition();
       this.#wasLevel = false;
       this.#partition ??= { fork: delivered.length, hasWritten: false, wallMs };
       this.#back = undefined;
@@ -85,7 +101,8 @@ export class MergeWatch {
     const isHeld = (delivered.heldFrom ?? 0) <= fork;
     if (mayMerge && !isHeld && this.#replica.readFurther()) return false;
     const lanes = mayMerge && isHeld ? this.#divergence() : undefined;
-    this.#partition = this.#back = undefined;
+    this.#endPartition();
+    this.#back = undefined;
     this.#wasLevel = false;
     if (lanes === undefined) return false;
     this.merge = { lanes, partitionedMs, joinedMs };
@@ -93,14 +110,19 @@ export class MergeWatch {
   }
 
   #findOwnEdit(): void {
-    const { delivered, replicaId } = this.#replica;
+    const { delivered, replicaId, batchLog } = this.#replica;
     const partition = this.#partition;
+    if (partition?.sequence !== undefined)
+      partition.fork = batchLog.logIndexIn(replicaId, partition.sequence);
     if (partition?.hasWritten !== false) return;
     partition.fork = Math.max(partition.fork, delivered.heldFrom ?? 0);
     while (partition.fork < delivered.length) {
       const batch = delivered.at(partition.fork);
-      partition.hasWritten = batch?.replicaId === replicaId && batch.body.type === 'operations';
-      if (partition.hasWritten) return;
+      if (batch?.replicaId === replicaId && batch.body.type === 'operations') {
+        partition.hasWritten = true;
+        keepChoice(this.#key, `${String(partition.wallMs)} ${String(batch.sequence)}`);
+        return;
+      }
       partition.fork += 1;
     }
   }

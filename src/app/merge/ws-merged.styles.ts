@@ -19,7 +19,7 @@ export const styles = css`
     line-height: 20px;
   }
   .line[raised] {
-    top: 8px;
+    top: var(--notice-top, 8px);
     bottom: auto;
     z-index: 2;
   }

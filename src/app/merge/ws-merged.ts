@@ -38,7 +38,7 @@ import { apartText, lanes } from './ws-merged-lanes.ts';
 import { strings } from './strings.ts';
 import { styles } from './ws-merged.styles.ts';
 import { closeOnBack } from '../../ui/back.ts';
-import type { DocumentsView } from '../documents/documents-controller.ts';
+import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { isNoteOf } from '../../workspace/model/note-ids.ts';
 import { storedConflicts } from '../../space/pages/conflicts.ts';
 import { readReview, type ReviewEntry } from '../../workspace/model/review.ts';
@@ -50,6 +50,9 @@ import { openConflicts, resolveConflict, type Conflict } from '../../workspace/m
 import { takeBack } from '../../workspace/merge/tables/undo.ts';
 import { shownPieces } from './formatted.ts';
 import { keepOffTypedLine } from '../../ui/typing.ts';
+import { changedIn, changedList, changedStyles } from '../news/unseen/changed-list.ts';
+import { unseenOf } from '../news/unseen/unseen-changes.ts';
+import { strings as newsStrings } from '../news/strings.ts';
 import { ExpiryController } from '../status/expiry-controller.ts';
 
 /** The editor of a page that was just opened appears a moment after the page. */
@@ -68,7 +71,7 @@ interface Page {
 
 @customElement('ws-merged')
 export class WsMerged extends LitElement {
-  static override styles = [base, hues, styles];
+  static override styles = [base, hues, styles, changedStyles];
 
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) merge: Merge | undefined;
@@ -162,6 +165,7 @@ export class WsMerged extends LitElement {
     const ends = [
       () => document.removeEventListener('first-line-changed', opened),
       this.session?.catalogue.subscribe(() => this.requestUpdate()),
+      this.session && unseenOf(this.session).subscribe(() => this.open && this.requestUpdate()),
       this.session?.subscribeDocuments(id => {
         if (this.open || this.#contested.has(id)) this.requestUpdate();
       }),
@@ -381,9 +385,28 @@ export class WsMerged extends LitElement {
             ? nothing
             : html`<p class="sum">${strings.elsewhere(merge.others)}</p>`
         }
-        ${merge && session && lanes(merge, session.profile())}
+        ${merge && this.#changed()} ${merge && session && lanes(merge, session.profile())}
       </div>
     </section>`;
+  }
+
+  /** What else others have changed, as What's new has it. */
+  #changed(): TemplateResult | typeof nothing {
+    const { session, documents } = this;
+    if (session === undefined || documents === undefined) return nothing;
+    const isAbove = (id: DocumentId): boolean =>
+      this.#pagesWritten.some(({ documentId }) => documentId === id);
+    const changed = changedIn(session, documents).filter(
+      ({ documentId }) => !isAbove(documentId) || this.#titleOf(documentId) === '',
+    );
+    const open = (document: ListedDocument): void => {
+      void this.#show(false);
+      tell(this, 'place-chosen', { document, key: '', from: 0, to: 0 });
+    };
+    return changed.length === 0
+      ? nothing
+      : html`<h3>${newsStrings.changed}</h3>
+          ${changedList(session, changed, open)}`;
   }
 
   #summary(merge: Merge | undefined): string {

@@ -93,12 +93,12 @@ test('a deleted comment leaves the news, also with its card', () => {
   expect(found()).toEqual([]);
 });
 
-test('a document is marked by what others change in it, until it is shown', () => {
+test('a document is marked by what others change in it, until it is seen', () => {
   const { bo, news, found } = club();
+  expect([found(), news.isChanged(pageId)]).toEqual([[], true]);
+  news.see(pageId, news.unseenIn(pageId));
   bo.pageOf(pageId).replace(0, 0, '@Bo');
   expect([found(), news.isChanged(boardId), news.isChanged(pageId)]).toEqual([[], true, false]);
-  news.show(boardId);
-  expect(news.isChanged(boardId)).toBe(false);
 });
 
 test('in a newly joined space only mentions of the user’s name are news, once they have one', () => {

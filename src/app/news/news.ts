@@ -6,7 +6,7 @@
  * learns what was read. What was written before the device joined is not news, unless it names the person
  * (ADR 59).
  */
-import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import { isId, type DocumentId, type ReplicaId } from '../../base/ids.ts';
 import { Listeners } from '../../base/listeners.ts';
 import { isNumberedName } from '../../base/stored-names.ts';
 import { hasPersonalEdit } from '../../replica/documents/automatic-edits.ts';
@@ -16,6 +16,9 @@ import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalo
 import { noteIdPrefix } from '../../workspace/model/note-ids.ts';
 import type { ContentSession, SpaceSession } from '../session/space-session.ts';
 import { Finder, isComment, type NewsEntry } from './findings.ts';
+import { LiveLogs, settleMs } from './unseen/live-logs.ts';
+import { pathOf } from '../../crdt/document/messages.ts';
+import { withArrival, without, type Span } from '../../workspace/changes/unseen-spans.ts';
 import { closeEntry } from '../../workspace/model/review.ts';
 import { readGuestLinks } from '../../services/guest-links/links.ts';
 import { guestBookingsIn, guestSentence, movedUpIn, withChanges } from './guest-bookings.ts';
@@ -28,6 +31,8 @@ interface Stored {
   readonly clock: readonly (readonly [ReplicaId, number])[];
   /** Documents with unseen changes, by the start of their id, which their notes share. */
   readonly changed: readonly string[];
+  /** By the same keys, their unseen batches. Absent in what versions up to 1.5 stored. */
+  readonly unseen?: Readonly<Record<string, readonly Span[]>>;
   /** The latest last. */
   readonly entries: readonly NewsEntry[];
   /** The ids of all entries there were. */
@@ -65,6 +70,16 @@ function latestOf(entries: readonly NewsEntry[]): NewsEntry[] {
   return entries.filter(entry => latest.has(entry));
 }
 
+/** The documents that a batch edits, and those that it creates, renames, moves or deletes. */
+const subjectsOf = (batch: Batch): DocumentId[] =>
+  loggedEditsOf([batch]).flatMap(({ documentId, entries }) => {
+    const paths = entries.map(({ container }) => pathOf(container));
+    const listed = paths.flatMap(([top, id = '']) =>
+      top === 'documents' && isId(id) ? (id as DocumentId) : [],
+    );
+    return listed.length > 0 ? listed : documentId;
+  });
+
 export class News {
   readonly #session: ContentSession;
   readonly #key: string;
@@ -72,6 +87,10 @@ export class News {
   #state: Stored;
   #json = '';
   #shown: DocumentId | undefined;
+  /** As it was when the page last reported it, so also while what came before a change is scanned. */
+  #isHidden = document.hidden;
+  readonly #live = new LiveLogs();
+  #settling: number | undefined;
   #timer: number | undefined;
   #stop: (() => void) | undefined;
 
@@ -100,6 +119,21 @@ export class News {
   isChanged(documentId: DocumentId): boolean {
     return this.#state.changed.includes(noteIdPrefix(documentId));
   }
+  get shown(): DocumentId | undefined {
+    return this.#shown;
+  }
+  unseenIn(documentId: DocumentId): readonly Span[] {
+    return this.#state.unseen?.[noteIdPrefix(documentId)] ?? [];
+  }
+  /** The person has seen these of its batches. */
+  see(documentId: DocumentId, spans: readonly Span[]): void {
+    this.#load();
+    const key = noteIdPrefix(documentId);
+    const left = without(this.unseenIn(documentId), spans);
+    const { [key]: _seen, ...others } = this.#state.unseen ?? {};
+    if (left.length > 0) this.#change({ unseen: { ...others, [key]: left } });
+    else this.#change({ unseen: others, changed: this.#state.changed.filter(one => one !== key) });
+  }
   countIn(documentId: DocumentId): number {
     return this.entries.filter(entry => entry.documentId === documentId).length;
   }
@@ -124,17 +158,34 @@ export class News {
     const ends = [
       this.#session.subscribeDocuments(soon),
       this.#session.group.subscribe(soon),
-      this.#session.subscribe(() => this.#state.nameSearch === 'due' && this.#isNamed && soon()),
+      this.#session.subscribe(() => {
+        this.#noteLive();
+        if (this.#state.nameSearch === 'due' && this.#isNamed) soon();
+      }),
     ];
-    document.addEventListener('visibilitychange', soon, ended);
+    const changeVisibility = (): void => {
+      this.scan();
+      this.#isHidden = document.hidden;
+      soon();
+    };
+    this.#isHidden = document.hidden;
+    this.#noteLive();
+    document.addEventListener('visibilitychange', changeVisibility, ended);
     addEventListener('storage', ({ key }) => key === this.#key && this.#load() && this.#notify([]), ended);
     soon();
     return () => {
       ended.abort();
       for (const end of ends) end();
+      clearTimeout(this.#settling);
       clearTimeout(this.#timer);
       this.#timer = undefined;
     };
+  }
+  #noteLive(): void {
+    const session = this.#session;
+    clearTimeout(this.#settling);
+    if (this.#live.note(session.status(), session.replica.clock, performance.now()))
+      this.#settling = window.setTimeout(() => this.#noteLive(), settleMs);
   }
   #scanSoon(): void {
     this.#timer ??= window.setTimeout(() => {
@@ -146,8 +197,8 @@ export class News {
   /** This document is on the screen now; undefined: none is. */
   show(documentId: DocumentId | undefined): void {
     if (documentId === this.#shown) return;
-    // What has come so far was seen in the document that is being left.
-    if (this.#shown !== undefined) this.scan();
+    // What has come so far came before the person saw this one.
+    this.scan();
     this.#shown = documentId;
     this.scan();
   }
@@ -165,9 +216,14 @@ export class News {
       this.#session.catalogue.transact(catalogue => closeEntry(catalogue, { key: id, type: 'notice' }));
     this.#change({ entries: this.entries.filter(entry => !isSeen(entry)) });
   }
+  /** The batches that were unseen are gone. It is still known which documents they changed. */
+  forgetErased(): void {
+    this.dismiss(({ type }) => type !== 'notice');
+    this.#change({ unseen: {} });
+  }
   dismissAll(): void {
     this.dismiss(() => true);
-    this.#change({ changed: [] });
+    this.#change({ changed: [], unseen: {} });
   }
 
   scan(): void {
@@ -178,16 +234,12 @@ export class News {
     const unseen = this.#unseenBatches(finder);
     if (unseen === undefined) return;
     const { documents } = readCatalogue(session.catalogue.document, session.firstPage);
-    const changed = new Set(this.#state.changed);
     const known = new Set(this.#state.known);
-    const watched = document.hidden ? undefined : this.#shown;
+    const watched = this.#isHidden ? undefined : this.#shown;
     const recent = unseen.batches.filter(batch => batch.stamp.wallMs >= sinceMs);
-    const found = this.#findIn(
-      recent.filter(batch => hasPersonalEdit(batch)),
-      finder,
-      documents,
-      changed,
-    );
+    const personal = recent.filter(batch => hasPersonalEdit(batch));
+    const found = this.#findIn(personal, finder, documents);
+    const spans = this.#withBatches(personal, watched);
     // A first copy can arrive in parts, some of them after the name.
     const { nameSearch } = this.#state;
     const hasEarlier = recent.length < unseen.count;
@@ -218,7 +270,6 @@ export class News {
       }
     }
     for (const { documentId } of sheets) found.push(...movedUpIn(session, documentId, known, sinceMs));
-    if (watched !== undefined) changed.delete(noteIdPrefix(watched));
     const notices = finder.notices().slice(-entriesMax);
     const isAmong = (entry: NewsEntry, others: readonly NewsEntry[]): boolean =>
       others.some(({ id, text }) => id === entry.id && text === entry.text);
@@ -248,7 +299,8 @@ export class News {
     this.#change(
       {
         clock: unseen.clock,
-        changed: [...changed],
+        changed: [...new Set([...this.#state.changed, ...Object.keys(spans)])],
+        unseen: spans,
         entries: latestOf(entries),
         known: [...known].slice(-knownMax),
         ...(searchesName && { nameSearch: 'done' }),
@@ -258,17 +310,27 @@ export class News {
     );
   }
 
-  #findIn(
-    batches: readonly Batch[],
-    finder: Finder,
-    documents: readonly CatalogueEntry[],
-    changed: Set<string>,
-  ): NewsEntry[] {
+  /** A batch is seen if it came live while its document was `watched`. */
+  #withBatches(batches: readonly Batch[], watched: DocumentId | undefined): NonNullable<Stored['unseen']> {
+    const unseen = { ...this.#state.unseen };
+    for (const batch of batches) {
+      const log = this.#session.replica.nameOf(batch);
+      const { sequence, stamp } = batch;
+      const isLive = this.#live.cameLive(log, sequence);
+      for (const key of new Set(subjectsOf(batch).map(noteIdPrefix))) {
+        const isSeen = isLive && watched !== undefined && key === noteIdPrefix(watched);
+        const spans = withArrival(unseen[key] ?? [], { log, sequence, wallMs: stamp.wallMs, isSeen });
+        if (spans.length > 0) unseen[key] = spans;
+      }
+    }
+    return unseen;
+  }
+
+  #findIn(batches: readonly Batch[], finder: Finder, documents: readonly CatalogueEntry[]): NewsEntry[] {
     const texts = new Map<DocumentId, number>();
     const found = batches.flatMap(batch => {
       const writing = { by: this.#session.replica.deviceOf(batch.replicaId), wallMs: batch.stamp.wallMs };
       return loggedEditsOf([batch]).flatMap(({ documentId, entries }) => {
-        changed.add(noteIdPrefix(documentId));
         if (entries.length === 0) texts.set(documentId, writing.wallMs);
         return entries.flatMap(entry => finder.inEdit(documentId, entry, writing));
       });
@@ -327,8 +389,14 @@ export class News {
     const json = JSON.stringify(this.#state);
     if (json !== this.#json) keepChoice(this.#key, json);
     this.#json = storedPreference(this.#key) ?? json;
-    const shownOf = ({ changed, entries }: Stored): string =>
-      [...changed, ...entries.flatMap(({ id, text }) => [id, text])].join();
+    const shownOf = ({ changed, unseen = {}, entries }: Stored): string =>
+      [
+        ...changed,
+        ...Object.values(unseen)
+          .flat()
+          .flatMap(({ from, to }) => [from, to]),
+        ...entries.flatMap(({ id, text }) => [id, text]),
+      ].join();
     if (isLoaded || shownOf(before) !== shownOf(this.#state)) this.#notify(fresh);
   }
   #notify(fresh: readonly NewsEntry[]): void {

@@ -9,6 +9,7 @@ export const strings = {
   comingUp: t('news.comingUp', 'Coming up'),
   nothingComing: t('news.nothingComing', 'No bookings, due cards or unanswered polls.'),
   nothing: t('news.nothing', 'Nothing new.'),
+  forYou: t('news.forYou', 'For you'),
   changed: t('news.changed', 'Changed since you looked'),
   allSeen: t('news.allSeen', 'Mark all as seen'),
   notify: t('news.notify', 'Notify me of mentions and booking answers while a tab is open'),

@@ -18,6 +18,9 @@ import { guestSentence, messageFor } from './guest-bookings.ts';
 import { newsOf, type News } from './news.ts';
 import { notify } from './notifications.ts';
 import './ws-notify-switch.ts';
+import { changedIn, changedList, changedStyles } from './unseen/changed-list.ts';
+import { unseenOf } from './unseen/unseen-changes.ts';
+import './unseen/ws-unseen.ts';
 import { strings } from './strings.ts';
 import { styles } from './ws-news.styles.ts';
 import { showComingUp } from './ws-coming-up.ts';
@@ -35,7 +38,7 @@ const urgent: readonly NewsEntry['type'][] = ['mention', 'confirmed', 'moved-up'
 
 @customElement('ws-news')
 export class WsNews extends LitElement {
-  static override styles = [base, dialogStyles, formStyles, styles];
+  static override styles = [base, dialogStyles, formStyles, styles, changedStyles];
 
   @property({ attribute: false }) session!: SpaceSession;
   @property({ attribute: false }) view!: DocumentsView;
@@ -72,8 +75,10 @@ export class WsNews extends LitElement {
           () => this.#goTo(located(this.session, entry)),
         );
     });
+    const unfollow = unseenOf(this.session).subscribe(() => this.requestUpdate());
     return () => {
       ended.abort();
+      unfollow();
       unsubscribe();
     };
   });
@@ -141,17 +146,18 @@ export class WsNews extends LitElement {
       .map(entry => located(this.session, entry))
       .filter(entry => this.#documentOf(entry) !== undefined)
       .toReversed();
-    const changed = this.view.documents.filter(({ documentId }) => this.#news.isChanged(documentId));
-    const hasNews = entries.length + changed.length > 0;
+    const changed = changedIn(this.session, this.view);
+    const unmentioned = changed.filter(({ documentId }) => this.#news.countIn(documentId) === 0);
+    const count = entries.length + unmentioned.length;
     // On a phone the sidebar is hidden, so its button shows a dot (ws-topbar.styles.ts).
-    document.documentElement.style.setProperty('--news', entries.length > 0 ? "''" : null);
+    document.documentElement.style.setProperty('--news', count > 0 ? "''" : null);
     return html`<button
         type="button"
         class="open"
-        ?hidden=${!hasNews && !this.isOpen}
+        ?hidden=${count === 0 && !this.isOpen}
         @click=${() => void this.#open()}
       >
-        ${strings.title} <span>${entries.length || nothing}</span>
+        ${strings.title} <span>${count || nothing}</span>
       </button>
       <button
         type="button"
@@ -184,7 +190,6 @@ export class WsNews extends LitElement {
   }
 
   #list(entries: readonly NewsEntry[], changed: readonly ListedDocument[]): TemplateResult {
-    const others = changed.filter(({ documentId }) => this.#news.countIn(documentId) === 0);
     const allSeen = (): void => {
       this.#news.dismissAll();
       this.dialog.close();
@@ -195,7 +200,8 @@ export class WsNews extends LitElement {
           ${icons.close}
         </button>
       </div>
-      ${entries.length + others.length === 0 ? html`<p>${strings.nothing}</p>` : nothing}
+      ${entries.length + changed.length === 0 ? html`<p>${strings.nothing}</p>` : nothing}
+      ${entries.length === 0 ? nothing : html`<h3>${strings.forYou}</h3>`}
       <ul>
         ${entries.map(
           entry =>
@@ -211,10 +217,8 @@ export class WsNews extends LitElement {
             </li>`,
         )}
       </ul>
-      ${others.length === 0 ? nothing : html`<h3>${strings.changed}</h3>`}
-      <ul>
-        ${others.map(one => html`<li><button type="button" @click=${() => this.#leave(one)}>${one.shown}</button></li>`)}
-      </ul>
+      ${changed.length === 0 ? nothing : html`<h3>${strings.changed}</h3>`}
+      ${changedList(this.session, changed, document => this.#leave(document))}
       <ws-notify-switch></ws-notify-switch>
       <div class="choices">
         <button type="button" class="button" @click=${allSeen}>${strings.allSeen}</button>

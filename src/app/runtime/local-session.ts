@@ -87,6 +87,7 @@ export class LocalSession implements SpaceSession {
   /** The last events of the cores: for the console and the network view. */
   readonly trace = new TraceRing();
   readonly #context: SessionContext;
+  readonly #catalogueId: DocumentId;
   readonly #documents: LocalDocuments;
   readonly #people: LocalPeople;
   readonly #updates = new StatusUpdates(() => this.#beforeUpdate());
@@ -116,11 +117,12 @@ export class LocalSession implements SpaceSession {
     this.lastDocument = position?.lastDocument;
     this.recent = position?.recent ?? [];
     this.#seen = new Seen(spaceId, this.replica);
-    this.#mergeWatch = new MergeWatch(this.replica);
+    this.#mergeWatch = new MergeWatch(this.replica, `peerloom/apart/${spaceId}/${this.replica.replicaId}`);
     this.#people = new LocalPeople(runtime, context);
     this.#documents = runtime.use(new LocalDocuments(spaceId, documents, author => this.writerOf(author)));
     this.page = this.pageOf(this.firstPage);
-    this.catalogue = this.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
+    this.#catalogueId = catalogueIdOf(nobleCrypto, spaceId);
+    this.catalogue = this.valuesOf(this.#catalogueId);
     this.group = new LocalRaftGroup(runtime, this.catalogue, changed, deviceId =>
       new Naming(this).label(deviceId),
     );
@@ -166,7 +168,10 @@ export class LocalSession implements SpaceSession {
       tick: () => this.#tick(),
       attach: () => {
         this.#seen = new Seen(spaceId, this.replica);
-        this.#mergeWatch = new MergeWatch(this.replica);
+        this.#mergeWatch = new MergeWatch(
+          this.replica,
+          `peerloom/apart/${spaceId}/${this.replica.replicaId}`,
+        );
         this.#merge = undefined;
         this.#noteMerge();
       },
@@ -261,6 +266,9 @@ export class LocalSession implements SpaceSession {
   merge(): Merge | undefined {
     return this.#merge;
   }
+  async readLog(): ReturnType<SpaceSession['readLog']> {
+    return (await import('../history/timeline.ts')).LogReader.open(this.runtime.driver, this.replica);
+  }
   async mergedPages(): Promise<readonly MergedPage[]> {
     const { merge } = this.#mergeWatch;
     if (merge === undefined) return [];
@@ -278,7 +286,7 @@ export class LocalSession implements SpaceSession {
     return this.#isLossDismissed ? { ...status, takenBack: 0 } : status;
   }
   shownStatus(): ReturnType<Replica['status']> {
-    return countedInChanges(this.status(), this.replica);
+    return countedInChanges(this.status(), this.replica, this.#catalogueId);
   }
   get visitors(): Upkeep['visitors'] | undefined {
     return this.#upkeep?.visitors;

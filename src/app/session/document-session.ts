@@ -5,6 +5,7 @@ import type { DocumentChange } from '../../crdt/document/messages.ts';
 import type { IdRange, RelativePosition, TextChange } from '../../crdt/text/messages.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
+import type { Passage } from '../../crdt/text/passages.ts';
 import type { TableOrder } from '../../space/tables/order.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
@@ -47,6 +48,8 @@ export interface PageHistory {
    * order, and each applies after the ones before it.
    */
   changes(from: number, to: number): readonly TextChange[];
+  /** The same as passages that can be put back. `Infinity` is now. None for a version that has not arrived. */
+  passages(from: number, to: number | PageVersion): readonly Passage[];
   /** Who wrote the character that is now at `index`; undefined for text that is not in a batch yet. */
   authorAt(index: number): Promise<PastMoment | undefined>;
   /** How many devices have the last of the first `count` moments, as far as they have reported. */

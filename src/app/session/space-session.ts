@@ -2,6 +2,7 @@
  * The UI's interface to an open space. `LocalSession` implements it: in the app over WebRTC and IndexedDB, and
  * in component tests on an in-memory platform. A component takes the part that it needs.
  */
+import type { LogReader } from '../../space/reading/log-reader.ts';
 import type { Changed } from '../../space/document-sessions.ts';
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { DeviceNames } from '../../replica/peers/device-names.ts';
@@ -142,6 +143,8 @@ export interface SpaceSession extends ContentSession {
   readonly network: NetworkSession;
   /** The last disconnection in which both sides wrote; the same object until there is another. */
   merge(): Merge | undefined;
+  /** Waits for the log behind a snapshot. Rejects with `UnreadableLog`. */
+  readLog(): Promise<LogReader>;
   /** The pages that both sides wrote on; none if there was no such disconnection. */
   mergedPages(): Promise<readonly MergedPage[]>;
   /** How many changes this tab has shown before a reload and does not have now. */

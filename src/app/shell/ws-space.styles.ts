@@ -53,6 +53,24 @@ export const styles = css`
     min-height: 0;
     background: var(--sheet);
   }
+  /* What floats at the top of the document begins below what stands there. */
+  main {
+    --bar: 0px;
+    --notice-top: calc(var(--bar) + 8px);
+    box-sizing: border-box;
+    padding-top: var(--bar);
+  }
+  main:has(> ws-unseen[shown]) {
+    --bar: 44px;
+  }
+  main:has(> .following) {
+    --notice-top: calc(var(--bar) + 72px);
+  }
+  ws-unseen {
+    position: absolute;
+    inset: 0 0 auto;
+    height: var(--bar);
+  }
   .document {
     display: contents;
   }
@@ -85,7 +103,7 @@ export const styles = css`
   .following {
     position: absolute;
     left: 50%;
-    top: 10px;
+    top: calc(var(--bar) + 10px);
     translate: -50% 0;
     display: flex;
     gap: 10px;
@@ -122,7 +140,7 @@ export const styles = css`
     clip-path: inset(50%);
   }
   .status[raised] {
-    top: 8px;
+    top: var(--notice-top);
     bottom: auto;
     z-index: 2;
   }

@@ -199,6 +199,15 @@ export class WsSpace extends LitElement {
     this.#navigation.arrive();
   }
 
+  get #isCovered(): boolean {
+    return this.#past.past !== undefined || this.#review.isOpen || this.#panels.cover;
+  }
+  /** A notice would cover a remark, or the controls of History. */
+  get #hasNoRoom(): boolean {
+    const isUnderPanel = this.#panels.isPhone && this.#panels.people;
+    return this.#remarks.message !== undefined || this.#past.past !== undefined || isUnderPanel;
+  }
+
   get #title(): string {
     if (!this.#joiner.isWaiting) return this.#documents.title;
     return this.session?.lockState()?.leftOut === undefined ? frameStrings.waiting : frameStrings.linkEnded;
@@ -211,12 +220,11 @@ export class WsSpace extends LitElement {
     const { session } = this;
     const { page } = this.#documents;
     if (session === undefined || this.#documents.view === undefined) return;
-    const isCovered = this.#past.past !== undefined || this.#review.isOpen || this.#panels.cover;
     render(
       page === undefined || this.#joiner.isWaiting
         ? nothing
         : html`<ws-page
-            ?inert=${isCovered}
+            ?inert=${this.#isCovered}
             @pointermove=${this.#author.move}
             @pointerleave=${this.#author.leave}
             @keydown=${this.#author.leave}
@@ -328,6 +336,13 @@ export class WsSpace extends LitElement {
         ?hidden=${this.#panels.isPhone && !this.#panels.rail}
       ></ws-rail>
       <main @scroll=${this.#scrolled}>
+        <ws-unseen
+          .session=${session}
+          .document=${isElsewhere || isWaiting || documents?.absence ? undefined : documents?.current}
+          .page=${() => this.page}
+          .screen=${() => this.screen}
+          ?inert=${this.#isCovered}
+        ></ws-unseen>
         <slot></slot>
         ${this.#renderWelcome(session)}
         ${
@@ -341,8 +356,8 @@ export class WsSpace extends LitElement {
             : nothing
         }
         ${this.#renderScreen(session)} ${this.#past.render()} ${this.#author.render()}
-        ${this.#review.render(session, view.merge, this.#remarks.message !== undefined)}
-        ${this.#follow.render()} ${this.#renderRemoved()}
+        ${this.#review.render(session, view.merge, this.#hasNoRoom)} ${this.#follow.render()}
+        ${this.#renderRemoved()}
         <p
           class="status ${this.#remarks.message === undefined ? '' : 'remark'}"
           role="status"

@@ -79,6 +79,9 @@ class PlainHistory implements PageHistory {
   tableOrdersAt(): [] {
     return [];
   }
+  passages(): [] {
+    return [];
+  }
   deletedWith(): [] {
     return [];
   }

@@ -85,7 +85,13 @@ export function deviceOn(end: End, name: string) {
   return { session, upkeep };
 }
 
-export function twoDevices(): { ana: DeviceSession; bo: DeviceSession; meet: () => void } {
+/** `exchange` is `meet` without the repairs. */
+export function twoDevices(): {
+  ana: DeviceSession;
+  bo: DeviceSession;
+  meet: () => void;
+  exchange: () => void;
+} {
   const line = new Line(5);
   const [first, second] = line.ends;
   const [ana, bo] = [deviceOn(first, 'Ana'), deviceOn(second, 'Bo')];
@@ -94,14 +100,17 @@ export function twoDevices(): { ana: DeviceSession; bo: DeviceSession; meet: () 
     line.after(forMs, () => (isOver = true));
     line.roundTripsUntil(() => isOver);
   };
-  const meet = (): void => {
+  const exchange = (): void => {
     pass(100);
     line.connect();
     pass(2000);
+    line.disconnect();
+  };
+  const meet = (): void => {
+    exchange();
     // A new one each time, as after a reload.
     const upkeeps = [ana.upkeep(), bo.upkeep()];
     // Both repair at once. The search waits for what tidying has written to be in a batch, and then for a pause.
-    line.disconnect();
     for (const upkeep of upkeeps) upkeep.tick(0);
     for (const nowMs of [60_000, 70_000, 80_000, 90_000]) {
       for (const upkeep of upkeeps) upkeep.tick(nowMs);
@@ -112,5 +121,5 @@ export function twoDevices(): { ana: DeviceSession; bo: DeviceSession; meet: () 
     line.disconnect();
   };
   meet();
-  return { ana: ana.session, bo: bo.session, meet };
+  return { ana: ana.session, bo: bo.session, meet, exchange };
 }

@@ -25,6 +25,7 @@ export const browserStores: readonly BrowserStore[] = [
   { kind: 'rows', prefix: 'peerloom-met', table: 'met', scope: 'space' },
 
   { kind: 'localStorage', prefix: 'peerloom/draft/', scope: 'document', quotes: 'drafts' },
+  { kind: 'localStorage', prefix: 'peerloom/apart/', scope: 'space' },
   { kind: 'localStorage', prefix: 'peerloom/news/', scope: 'space', quotes: 'news' },
   { kind: 'sessionStorage', prefix: 'peerloom/undo/', scope: 'space', quotes: 'undo' },
   { kind: 'sessionStorage', prefix: 'peerloom/seen/', scope: 'space' },

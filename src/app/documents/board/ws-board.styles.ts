@@ -156,6 +156,10 @@ export const styles = css`
   .card:hover {
     border-color: var(--line-control);
   }
+  .card[data-unseen] {
+    border-inline-start: 4px solid var(--safe);
+    padding-inline-start: 7px;
+  }
   .card.held {
     border-color: var(--thread);
     outline: 2px solid var(--thread);

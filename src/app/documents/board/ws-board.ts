@@ -41,6 +41,7 @@ import { dropIndex } from './drop-index.ts';
 import { CardFilter, indexAmongAll } from './filter.ts';
 import { archivedOf, factsOf, withoutMarks } from './card-face.ts';
 import { cardDraftId, items } from './items.ts';
+import { strings as changeStrings } from '../change-strings.ts';
 import { strings } from './strings.ts';
 import { styles } from './ws-board.styles.ts';
 import type { WsCard } from './ws-card.ts';
@@ -60,6 +61,8 @@ export class WsBoard extends DocumentScreen {
   protected readonly items = items;
   /** Where a dragged card would go. */
   @state() private drop: { readonly column: string; readonly index: number } | undefined;
+  /** The keys of the cards that others have changed since the person last saw them. */
+  @state() private unseen: ReadonlySet<string> = new Set();
   @query('ws-card') private cardDialog!: WsCard;
   #view: BoardView<Card, Column> | undefined;
   #all: Board = { columns: [] };
@@ -102,6 +105,10 @@ export class WsBoard extends DocumentScreen {
   protected changed(changes: readonly DocumentChange[], author: Profile | undefined): void {
     this.#stale = true;
     if (author !== undefined) this.#noteMovers(changes, author);
+  }
+
+  markUnseen(keys: ReadonlySet<string>): void {
+    if (keys.size !== this.unseen.size || [...keys].some(key => !this.unseen.has(key))) this.unseen = keys;
   }
 
   /** Scrolls to a card or a column, by its key. An archived card is opened instead. */
@@ -223,7 +230,7 @@ export class WsBoard extends DocumentScreen {
     const mover = this.#movers.get(card.key);
     const isHeld = this.#carrying.key === card.key;
     const isDragged = this.#dragged?.key === card.key;
-    return guard([card, mover, isHeld, dropHere, isDragged, this.isReader], () =>
+    return guard([card, mover, isHeld, dropHere, isDragged, this.isReader, this.unseen.has(card.key)], () =>
       this.#card(card, mover, isHeld, dropHere),
     );
   }
@@ -232,6 +239,7 @@ export class WsBoard extends DocumentScreen {
     const facts = factsOf(this.editing.values.document, card);
     const about = [
       card.title || strings.untitled,
+      ...(this.unseen.has(card.key) ? [changeStrings.changed] : []),
       ...card.tags,
       ...facts.map(({ label: said }) => said),
       ...card.people.map(person => nameOf(person.name)),
@@ -245,6 +253,7 @@ export class WsBoard extends DocumentScreen {
         tabindex="0"
         draggable=${this.isReader ? 'false' : 'true'}
         data-key=${card.key}
+        ?data-unseen=${this.unseen.has(card.key)}
         aria-label=${about}
         aria-roledescription=${strings.card}
         aria-pressed=${this.isReader ? nothing : isHeld ? 'true' : 'false'}

@@ -36,6 +36,7 @@ import { strings as all } from './strings.ts';
 import { styles } from './ws-card.styles.ts';
 import { showModal } from '../../../ui/back.ts';
 import '../../people/ws-avatar.ts';
+import './ws-card-history.ts';
 import { withoutMarks } from './card-face.ts';
 import { nameOf } from '../../../ui/names.ts';
 
@@ -204,6 +205,7 @@ export class WsCard extends LitElement {
           @change=${() => editing.apply(setCardValue(id, 'done', card.isDone !== true))}
       /></label>
       ${commentsOf(editing, id, this.directory, isReader)}
+      ${isReader ? nothing : html`<ws-card-history .session=${editing.session} .boardId=${editing.documentId} key=${card.key}></ws-card-history>`}
       <div class="foot" ?hidden=${isReader}>
         <button type="button" class="button quiet" @click=${() => chooseFiles(files => this.#attach(files))}>
           ${strings.attach}

@@ -1,0 +1,138 @@
+/** After time away, a person sees exactly what has changed. */
+import type { Browser, BrowserContextOptions } from '@playwright/test';
+import type { DocumentId } from '../../src/base/ids.ts';
+import { axeSource, faultsOf } from '../support/axe.ts';
+import { expect, test } from '../support/test.ts';
+import { allEqual, Writer } from '../support/writer.ts';
+
+const rule = 'Two people at every visit, and a throw line in the car.\n\n';
+const text = `# Sensor design\n\nThe logger keeps 30 days of readings.\n\n## Rollout\n\n${rule}We install in March.`;
+const rotaId = 'a1'.repeat(16) as DocumentId;
+
+const replace = (writer: Writer, old: string, insert: string): Promise<void> =>
+  writer.page.evaluate(
+    ([old = '', insert = '']) => {
+      const { page } = globalThis.peerloom!.session;
+      const from = page.text().indexOf(old);
+      page.replace(from, from + old.length, insert);
+    },
+    [old, insert],
+  );
+const setNetwork = (writer: Writer, isOn: boolean): Promise<void> =>
+  writer.page.evaluate(isOn => globalThis.peerloom!.session.setNetwork(isOn), isOn);
+const isStored = (writer: Writer) =>
+  expect.poll(async () => (await writer.status()).keeping.type).toBe('kept');
+
+/** Bo has seen a page, and a second one that Ana made. */
+async function team(browser: Browser, url: string, options: BrowserContextOptions = {}) {
+  const ana = await Writer.open(await browser.newContext(), url, 'Ana');
+  await replace(ana, '', text);
+  await ana.page.evaluate(id => {
+    globalThis.peerloom!.session.catalogue.transact(catalogue => {
+      const entry = catalogue.map('documents').map(id);
+      entry.set('kind', 'page');
+      entry.set('title', 'Old rota');
+      catalogue.list('order').push(id);
+    });
+  }, rotaId);
+  const bo = await Writer.open(await browser.newContext(options), await ana.shareLink(), 'Bo');
+  await allEqual([ana, bo], one => one === text);
+  return { ana, bo, bar: bo.page.getByRole('region', { name: 'Changes since you looked' }) };
+}
+
+test('changes are marked in place through a reload, and a deleted rule can be put back', async ({
+  browser,
+  server,
+}) => {
+  const { ana, bo, bar } = await team(browser, server.url);
+  await setNetwork(bo, false);
+  await replace(ana, '30', '90');
+  await replace(ana, rule, '');
+  await setNetwork(bo, true);
+  await expect(bar).toContainText('2 changes by Ana since today');
+  await isStored(bo);
+  await bo.page.reload();
+  await expect(bo.editor.locator('del')).toHaveText(['30', rule.trim()]);
+  await expect(bo.editor.locator('ins')).toHaveText(['90']);
+  await bar.getByRole('button', { name: 'Next' }).press('Enter');
+  await expect(bar).toContainText('1 of 2: Ana replaced “30” with “90”');
+  await bo.editor.getByRole('button', { name: 'Put back' }).click();
+  await allEqual([ana, bo], one => one === text.replace('30', '90'));
+  await expect(bo.editor.locator('del')).toHaveText(['30']);
+  await bar.getByRole('button', { name: 'Done' }).click();
+  await expect(bar).toBeHidden();
+  await expect(bo.editor.locator('del, ins')).toHaveCount(0);
+});
+
+test('a reload while apart keeps the summary, which names a deleted page; what is watched is seen @rest', async ({
+  browser,
+  server,
+}) => {
+  const { ana, bo, bar } = await team(browser, server.url);
+  await setNetwork(bo, false);
+  await replace(bo, 'March', 'April');
+  await replace(ana, '30', '90');
+  await replace(ana, rule, '');
+  await ana.page.evaluate(id => {
+    globalThis.peerloom!.session.catalogue.transact(catalogue =>
+      catalogue.map('documents').map(id).set('removed', true),
+    );
+  }, rotaId);
+  await isStored(bo);
+  // A shorter cut is no partition.
+  await bo.page.waitForTimeout(4000);
+  await bo.page.reload();
+  await expect(bo.editor).toContainText('April');
+  await setNetwork(bo, true);
+  await expect(bo.page.getByText('Your changes and Ana’s are merged.')).toBeVisible();
+  await bo.page.getByRole('button', { name: /What’s new/ }).click();
+  const news = bo.page.getByRole('dialog', { name: 'What’s new' });
+  await expect(news.getByRole('button', { name: /Sensor design/ })).toContainText(
+    /Ana · today .* · 2 changes\s*The logger keeps 3090 days/,
+  );
+  await expect(news.getByRole('listitem').filter({ hasText: 'Old rota' })).toContainText('Deleted by Ana');
+  await bo.page.evaluate(axeSource);
+  expect(await faultsOf(bo.page, 'What’s new')).toEqual([]);
+  if (process.env.SHOTS) await bo.page.screenshot({ path: '/tmp/lead/news.png' });
+  await news.getByRole('button', { name: 'Restore' }).click();
+  await expect(ana.page.getByRole('link', { name: 'Old rota' })).toBeVisible();
+  await bo.page.keyboard.press('Escape');
+  if (process.env.SHOTS) {
+    await bo.page.screenshot({ path: '/tmp/lead/page.png' });
+    await bo.page.emulateMedia({ colorScheme: 'dark' });
+    await bo.page.setViewportSize({ width: 390, height: 760 });
+    await bo.page.waitForTimeout(1500);
+    await bo.page.screenshot({ path: '/tmp/lead/phone.png' });
+    await bo.page.setViewportSize({ width: 1280, height: 720 });
+  }
+
+  await replace(ana, 'readings', 'data');
+  await expect(bo.editor).toContainText('days of data');
+  await bo.page.getByRole('link', { name: 'Old rota' }).click();
+  await bo.page.goBack();
+  await expect(bo.editor).toContainText('days of data');
+  await expect(bo.page.getByRole('button', { name: /What’s new/ })).toBeHidden();
+  await expect(bar).toBeHidden();
+});
+
+test('History puts one passage back, and asks before it removes others’ later words @rest', async ({
+  browser,
+  server,
+}) => {
+  const { ana, bo } = await team(browser, server.url, { permissions: ['clipboard-read'] });
+  await replace(bo, rule, '');
+  await allEqual([ana, bo], one => !one.includes('Two people'));
+  await replace(ana, 'March', 'March or so');
+  await allEqual([ana, bo], one => one.includes('or so'));
+  await bo.page.getByRole('tab', { name: 'History' }).click();
+  const periods = bo.page.getByRole('list', { name: 'What was written' });
+  await periods.getByRole('button', { name: /You/ }).click();
+  const past = bo.page.getByRole('region', { name: 'The page as it was' });
+  await past.locator('del').selectText();
+  await bo.page.keyboard.press('ControlOrMeta+c');
+  expect(await bo.page.evaluate(() => navigator.clipboard.readText())).toBe(rule.trim());
+  await past.getByRole('button', { name: 'Restore this version' }).click();
+  await expect(past.getByRole('alert')).toContainText(/This removes \d words written later by Ana/);
+  await past.getByRole('button', { name: 'Put back' }).click();
+  await allEqual([ana, bo], one => one === text.replace('March', 'March or so'));
+});

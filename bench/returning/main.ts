@@ -15,14 +15,18 @@ import { conclude, limitOf, Samples, wholeOption } from '../report.ts';
 import { freePort, startServer } from '../server.ts';
 
 const { values } = parseArgs({
-  options: { json: { type: 'boolean', default: false }, runs: { type: 'string', default: '5' } },
+  options: {
+    json: { type: 'boolean', default: false },
+    runs: { type: 'string', default: '5' },
+    only: { type: 'string', default: '2,30,1000' },
+  },
 });
 /** One process cannot make the direct links of a thousand, so those stay relayed. */
 const cases = [
   { subject: 'one meeting', spaces: 1, size: 2, webRtc: nodePlatform },
   { subject: 'a class of 30', spaces: 1, size: 30, webRtc: nodePlatform },
   { subject: '1,000 in spaces of 4', spaces: 250, size: 4, webRtc: relayPlatform },
-];
+].filter(({ spaces, size }) => values.only.split(',').includes(String(spaces * size)));
 const patienceMs = 300_000;
 const library = 'peerloom';
 const heldUp = 'frames paused or dropped';
@@ -54,12 +58,13 @@ async function measure({ subject, spaces, size, webRtc }: (typeof cases)[number]
     for (let space = 0; space < spaces; space++) {
       const secret = randomBytes(32);
       for (let at = 0; at < size; at++) {
-        const member = await Member.open(secret, `ws://127.0.0.1:${port}`, members.length, webRtc);
+        const member = await Member.open(secret, `ws://127.0.0.1:${port}/signal`, members.length, webRtc);
         member.runtime.setOnline(false);
         member.write(`<w${at}>`);
         members.push(member);
       }
     }
+    process.stderr.write(`${subject}: open\n`);
     await wait(1000);
     const before = await readServer(port, server.pid);
     const endMs = Date.now() + patienceMs;
@@ -68,6 +73,7 @@ async function measure({ subject, spaces, size, webRtc }: (typeof cases)[number]
       if (Date.now() > endMs) throw new Error(`${subject}: not all have every word`);
       await wait(20);
     }
+    process.stderr.write(`${subject}: in sync after ${Date.now() + patienceMs - endMs} ms\n`);
     await wait(firstAllowance.forMs);
     const after = await readServer(port, server.pid);
     const add = (name: keyof typeof after, measure: string, unit: 'bytes' | 'count' | 'ms'): void =>

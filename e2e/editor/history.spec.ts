@@ -84,6 +84,7 @@ test('scrubbing the history shows the recorded snapshots with their authors, and
   await stretches.nth(2).getByRole('button').click();
   await expect(asItWas).toContainText('First words.');
   await asItWas.getByRole('button', { name: 'Restore this version' }).click();
+  await asItWas.getByRole('button', { name: 'Restore anyway' }).click();
   await allEqual([ana, bo], text => text === 'First words.');
   await ana.shows('First words.');
   await bo.shows('First words.');

@@ -58,6 +58,7 @@ export const load = {
   paper: () => import('./export/print.ts'),
 
   // On first use.
+  timeline: loadTimeline,
   unseenMarks: () => import('./news/unseen/page-marks.ts'),
   /** In a space that has files, or gets one. */
   attachments: () => import('./attachments/attachments.ts'),

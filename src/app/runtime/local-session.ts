@@ -267,7 +267,7 @@ export class LocalSession implements SpaceSession {
     return this.#merge;
   }
   async readLog(): ReturnType<SpaceSession['readLog']> {
-    return (await import('../history/timeline.ts')).LogReader.open(this.runtime.driver, this.replica);
+    return (await whenLoaded('timeline')).LogReader.open(this.runtime.driver, this.replica);
   }
   async mergedPages(): Promise<readonly MergedPage[]> {
     const { merge } = this.#mergeWatch;

@@ -23,8 +23,6 @@ export interface Dated extends TimeSpan {
 /** The end of the year 9998: iCalendar has four digits for a year. */
 const instantMsMax = 253_370_764_800_000;
 
-export const viewerZone = (): string => new Intl.DateTimeFormat().resolvedOptions().timeZone;
-
 const formats = new Map<string, Intl.DateTimeFormat>();
 function formatIn(timeZone: string): Intl.DateTimeFormat {
   let format = formats.get(timeZone);

@@ -1,5 +1,6 @@
 /** Constructing an `Intl` object costs far more than using it, so each is made once. */
 import { pageLanguage } from './language.ts';
+import { viewerZone } from './today.ts';
 
 /** Returns a function that gives the page's formatter for some options. */
 export function cachedIntl<Options, Format>(
@@ -18,6 +19,10 @@ export function cachedIntl<Options, Format>(
 export const numberFormat = cachedIntl(
   (locale, options?: Intl.NumberFormatOptions) => new Intl.NumberFormat(locale, options),
 );
-export const dateFormat = cachedIntl(
-  (locale, options?: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat(locale, options),
+const dateFormats = cachedIntl(
+  (locale, asked?: [options: Intl.DateTimeFormatOptions | undefined, zone: string]) =>
+    new Intl.DateTimeFormat(locale, asked?.[0]),
 );
+/** A formatter keeps the zone in which it was created. */
+export const dateFormat = (options?: Intl.DateTimeFormatOptions): Intl.DateTimeFormat =>
+  dateFormats([options, viewerZone()]);

@@ -40,7 +40,12 @@ function languageOf(json: string): string | undefined {
 /** Tags and styles that carry formatting. */
 const formatting =
   /<(?:a|b|strong|i|em|h[1-6]|li|table|pre|code|kbd|blockquote|hr|img|s|del|strike|font|input|svg)\b|(?:font-(?:weight|style)|text-decoration|mso-list)\s*:|\bmono/i;
-export const isFormatted = ({ html }: Pick<Clip, 'html'>): boolean => formatting.test(html);
+/** What the plain text beside the HTML lacks or falsifies: 10⁶ is "106" there. */
+const beyondText =
+  /<(?:su[bp]|math|iframe|embed|object|video|audio|canvas)\b|vertical-align\s*:\s*su|href\s*=\s*["']?(?:tel|sms):/i;
+export const saysMoreThanText = ({ html }: Pick<Clip, 'html'>): boolean => beyondText.test(html);
+export const isFormatted = (clip: Pick<Clip, 'html'>): boolean =>
+  formatting.test(clip.html) || saysMoreThanText(clip);
 
 /** Whether it has any visible text. */
 const hasText = (html: string): boolean =>

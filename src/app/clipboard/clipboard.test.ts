@@ -186,7 +186,7 @@ describe('pasted formatted text', () => {
 
   test('falls back to plain text if nothing is left of its HTML', async () => {
     const { view, becomes } = open();
-    paste(view, { 'text/html': '<b><svg><text>x</text></svg></b>', 'text/plain': 'the words' });
+    paste(view, { 'text/html': '<b><svg><path d="M0 0"/></svg></b>', 'text/plain': 'the words' });
     await becomes('the words');
   });
 });

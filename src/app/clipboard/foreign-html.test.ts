@@ -195,3 +195,31 @@ test.each([
 ])('the meaning of %s is kept', async (html, markdown) => {
   expect(await read(html)).toBe(markdown);
 });
+
+test.for([
+  ['<p>10<sup>6</sup> l of CO<sub>2</sub></p>', '10⁶ l of CO₂'],
+  ['<p>Take 1<math><mfrac><mn>3</mn><mn>4</mn></mfrac></math> l</p>', 'Take 1 3/4 l'],
+  [
+    '<p><math><semantics><msup><mi>x</mi><mn>2</mn></msup><annotation>x^2</annotation></semantics></math><span class="katex-html">x2</span></p>',
+    'x²',
+  ],
+  ['<iframe title="Film" src="https://example.org/a"></iframe>', '[Film](https://example.org/a)'],
+  ['<p>Ask <a href="tel:+15555550100">Bo</a></p>', 'Ask Bo (+15555550100)'],
+  ['<p><x-price>12 euros</x-price></p><menu><li>Tea</li></menu>', '12 euros\n\n- Tea'],
+  [
+    '<ul style="--en-todo:true;"><li style="--en-checked:true;"><div>Pay</div></li><li><div>Order</div></li></ul>',
+    '- [x] Pay\n- [ ] Order',
+  ],
+  [
+    '<div style="--en-codeblock:true"><div>if a:</div><div><br></div><div>  b</div></div>',
+    '```\nif a:\n\n  b\n```',
+  ],
+  ['<p><span style="font-family:Consolas">if a:<br>&nbsp;&nbsp;b</span></p>', '```\nif a:\n  b\n```'],
+] as const)('what a person saw arrives: %s', async ([html, markdown]) => {
+  expect(await read(html)).toBe(markdown);
+});
+
+test('a drawing with words is reported as missing, and its words stay', async () => {
+  const page = await markdownFromHtml('<p><svg><g><text>Sales</text></g></svg></p>');
+  expect(page).toMatchObject({ markdown: 'Sales', missing: 1 });
+});

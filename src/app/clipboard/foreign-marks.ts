@@ -12,12 +12,7 @@ import {
   type Child,
   type Element,
 } from './html-tree.ts';
-
-const plain = '0123456789+-−=()n';
-const scripts = {
-  super: { letters: '⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁼⁽⁾ⁿ', sign: '^' },
-  sub: { letters: '₀₁₂₃₄₅₆₇₈₉₊₋₋₌₍₎ₙ', sign: '_' },
-} as const;
+import { inScript, readsOnTheLine, signOf } from './raised-text.ts';
 
 const has = (node: Element, test: (inner: Element) => boolean): boolean =>
   node.children.some(child => isElement(child) && (test(child) || has(child, test)));
@@ -27,15 +22,11 @@ export function scriptOf(node: Element): Child[] | undefined {
   const align = node.tagName === 'span' ? styleOf(node, 'vertical-align') : '';
   const kind = node.tagName === 'sup' ? 'super' : node.tagName === 'sub' ? 'sub' : align;
   if (kind !== 'super' && kind !== 'sub') return undefined;
-  const { letters, sign } = scripts[kind];
-  const [, before = '', text = '', after = ''] = /^(\s?)\s*(.*\S)?(\s*)$/su.exec(textOf(node)) ?? [];
-  // These read the same on the line: 1st, a footnote's [1], and signs.
-  if (/^(?:st|nd|rd|th|er?|re|ème|\[.*\]|[^\p{L}\p{N}+−-]*|[\p{No}\p{Lm}]+)$/u.test(text)) return undefined;
-  const mapped = text.replace(/[-+−=()n\d]/g, letter => letters.charAt(plain.indexOf(letter)));
+  if (readsOnTheLine(textOf(node))) return undefined;
   const isLinked = has(node, inner => inner.tagName === 'a' && /^https?:/.test(inner.properties.href ?? ''));
-  if (isLinked) return [{ type: 'text', value: `${sign}(` }, ...node.children, { type: 'text', value: ')' }];
-  const value = /^[-+−=()n\d]+$/.test(text) ? mapped : sign + (text.length > 1 ? `(${text})` : text);
-  return [{ type: 'text', value: before + value + after }];
+  if (isLinked)
+    return [{ type: 'text', value: `${signOf(kind)}(` }, ...node.children, { type: 'text', value: ')' }];
+  return [{ type: 'text', value: inScript(textOf(node), kind) }];
 }
 
 const done = /^(?:checked|done|completed|is-checked|checkbox-on|to-do-children-checked|.*listitemchecked)$/i;
@@ -43,7 +34,12 @@ const open = /^(?:unchecked|checkbox-off|to-do-children-unchecked|.*listitemunch
 const taskList = /^(?:check-?list|to-?do-?list|(?:inline-|contains-)?task-?list)$/i;
 
 function stateOf(node: Element): boolean | undefined {
-  const declared = String(node.properties.dataChecked ?? node.properties.dataList);
+  const declared = String(
+    node.properties.dataChecked ??
+      node.properties.dataList ??
+      node.properties.ariaChecked ??
+      styleOf(node, '--en-checked'),
+  );
   const classes = classesOf(node);
   if (/^(?:true|checked)$/.test(declared) || classes.some(name => done.test(name))) return true;
   return /^(?:false|unchecked)$/.test(declared) || classes.some(name => open.test(name)) ? false : undefined;
@@ -53,7 +49,9 @@ function stateOf(node: Element): boolean | undefined {
 export function markTasks(list: Element): void {
   const items = list.children.filter(child => isElement(child, 'li'));
   const isTaskList =
-    classesOf(list).some(name => taskList.test(name)) || items.some(item => stateOf(item) === true);
+    classesOf(list).some(name => taskList.test(name)) ||
+    styleOf(list, '--en-todo') === 'true' ||
+    items.some(item => stateOf(item) === true);
   for (const item of items) {
     const own = item.children
       .filter(child => isElement(child))
@@ -66,6 +64,9 @@ export function markTasks(list: Element): void {
     // The box belongs on the item's first line.
     const [first, ...others] = rest;
     const box = element('input', [], { type: 'checkbox', checked: state === true });
-    item.children = [box, ...(isElement(first, 'p') ? [...first.children, ...others] : rest)];
+    item.children = [
+      box,
+      ...(isElement(first, 'p', 'div') && !isBlank(first) ? [...first.children, ...others] : rest),
+    ];
   }
 }

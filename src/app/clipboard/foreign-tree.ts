@@ -14,6 +14,7 @@ import {
   type Child,
   type Element,
 } from './html-tree.ts';
+import { objectOf } from './foreign-objects.ts';
 
 const blocks = new Set(
   'body address article aside blockquote center dd details div dl dt fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6 header hr li main nav ol p pre section table tbody td tfoot th thead tr ul'.split(
@@ -48,6 +49,12 @@ export function shape(parent: Element): void {
   const children = parent.children.flatMap((child): Child[] => {
     if (child.type === 'text') return [{ ...child, value: withPlainSpaces(child.value) }];
     if (!isElement(child) || isHidden(child)) return [];
+    const object = objectOf(child);
+    if (object !== undefined) return object;
+    if (isCodeBlock(child)) return [codeBlockOf([child])];
+    // The converter would drop these with their text.
+    if (child.tagName === 'menu') child.tagName = 'ul';
+    else if (/^(?:dialog|content|element)$/.test(child.tagName)) child.tagName = 'div';
     if (isElement(child, 'ul', 'ol')) markTasks(child);
     shape(child);
     return placed(child);
@@ -66,6 +73,9 @@ const isDot = (size: Element['properties'][string]): boolean =>
 
 function isHidden(node: Element): boolean {
   if (styleOf(node, 'display') === 'none' || styleOf(node, 'mso-hide') === 'all') return true;
+  if (node.tagName === 'dialog') return node.properties.open !== true;
+  // KaTeX draws a formula a second time, beside its MathML.
+  if (classesOf(node).includes('katex-html')) return true;
   if (node.tagName === 'img') return isDot(node.properties.width) || isDot(node.properties.height);
   // The sign beside a heading that links to it.
   return node.tagName === 'a' && node.children.every(isBlank);
@@ -151,18 +161,41 @@ export const isTypewritten = (node: Element): boolean =>
   );
 export function isCodeStyled(node: Child): boolean {
   if (!isElement(node)) return isBlank(node);
+  if (node.tagName === 'br') return true;
   if (isElement(node, 'code') || isTypewritten(node)) return true;
   return node.children.length > 0 && node.children.every(isCodeStyled);
 }
+
+/** Evernote's block of code, and what editors on the web draw as one. */
+const isCodeBlock = (node: Element): boolean =>
+  styleOf(node, '--en-codeblock') === 'true' ||
+  styleOf(node, '-en-codeblock') === 'true' ||
+  (node.tagName === 'div' && isTypewritten(node) && styleOf(node, 'white-space') === 'pre');
+
+/** The text with its indentation, and a line break for each `br` and after each block. */
+function codeIn(node: Child): string {
+  if (!isElement(node)) return textOf(node).replaceAll('\u00a0', ' ');
+  if (node.tagName === 'br') return '\n';
+  const hasBlocks = !node.children.every(isInline);
+  const inner = node.children
+    .map(child => (hasBlocks && child.type === 'text' && isBlank(child) ? '' : codeIn(child)))
+    .join('');
+  return blocks.has(node.tagName) ? inner.replace(/\n?$/, '\n') : inner;
+}
+const codeBlockOf = (lines: readonly Element[]): Element =>
+  element('pre', [element('code', [{ type: 'text', value: lines.map(codeIn).join('').trimEnd() }])]);
+const hasBreak = (node: Child): boolean =>
+  isElement(node) && (node.tagName === 'br' || node.children.some(hasBreak));
 
 /** Google Docs and Word have no code blocks: consecutive lines in a monospace font become one. */
 function withCode(children: readonly Child[]): Child[] {
   const result: Child[] = [];
   let lines: Element[] = [];
   const end = (): void => {
-    const code = lines.map(line => textOf(line).replaceAll('\u00a0', ' ')).join('\n');
-    if (lines.length > 1) result.push(element('pre', [element('code', [{ type: 'text', value: code }])]));
-    else result.push(...lines);
+    const written = lines.filter(line => !isBlank(line));
+    const isBlock =
+      written.length > 1 || written.some(line => hasBreak(line) && /\S\s*\n\s*\S/.test(codeIn(line)));
+    result.push(...(isBlock ? [codeBlockOf(lines)] : written));
     lines = [];
   };
   for (const child of children) {
@@ -170,7 +203,7 @@ function withCode(children: readonly Child[]): Child[] {
     else if (lines.length === 0 || !isBlank(child)) {
       end();
       result.push(child);
-    }
+    } else if (isElement(child, 'p', 'div', 'br')) lines.push(element('br', []));
   }
   end();
   return result;

@@ -7,7 +7,7 @@ import { pictureInUrl } from '../images/data-url.ts';
 import { storePicture, altTextOf, type PictureTaker } from '../images/store-picture.ts';
 import { isBeside } from '../documents/file-names.ts';
 import { tableOf } from './cells.ts';
-import { holdsPictures, type Clip } from './clip.ts';
+import { holdsPictures, saysMoreThanText, type Clip } from './clip.ts';
 import { codeOf, isCode } from './editor-code.ts';
 import { markdownFromHtml, type FromHtml, type NamedPicture } from './html-to-markdown.ts';
 import { withPictures } from './pictures-in-text.ts';
@@ -29,7 +29,9 @@ export async function formatted(clip: Clip, taker: PictureTaker): Promise<string
   const message = remarks.filter(remark => remark !== false).join(' ');
   if (message !== '') taker.report(message);
   const hasText = clip.text.trim() !== '';
-  return hasText && (isPlain || markdown === '') ? literalText(cleanText(clip.text)) : markdown;
+  return hasText && ((isPlain && !saysMoreThanText(clip)) || markdown === '')
+    ? literalText(cleanText(clip.text))
+    : markdown;
 }
 
 export type FromFile = Omit<FromHtml, 'isPlain'>;

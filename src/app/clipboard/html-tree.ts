@@ -15,12 +15,15 @@ export type Child = Element['children'][number];
 const styleName = 'data-look';
 
 /** The addresses that survive sanitising. Which of them a page follows is decided later. */
-const addresses = /^(?:(?:https?|mailto|file|cid|blob):|[^a-z]|[a-z+.-]+(?:[^a-z+.\-:]|$))/i;
+const addresses = /^(?:(?:https?|mailto|tel|sms|file|cid|blob):|[^a-z]|[a-z+.-]+(?:[^a-z+.\-:]|$))/i;
 
 export function treeOf(html: string): Element {
   const sheets: string[] = [];
   const fragment = DOMPurify.sanitize(withoutStyles(html, sheets), {
-    USE_PROFILES: { html: true },
+    USE_PROFILES: { html: true, mathMl: true },
+    // foreign-objects.ts reads these.
+    ADD_TAGS: ['iframe', 'embed', 'object', 'semantics', 'annotation', 'svg', 'g', 'text', 'tspan'],
+    ADD_ATTR: ['data'],
     ALLOWED_URI_REGEXP: addresses,
     RETURN_DOM_FRAGMENT: true,
   });

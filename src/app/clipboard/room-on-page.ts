@@ -21,15 +21,13 @@ function lengthOf(data: DataTransfer | null): number {
   return files.reduce((sum, { size }) => sum + size, 0);
 }
 
-const millions = (units: number): string => numberOf(units / 1e6, units < 1e7 ? 1 : 0);
-
 /** `report`: shows a message to the user. */
 export function roomOnPage(report: (message: string) => void): Extension {
   const refuses = (data: DataTransfer | null, { state }: EditorView): boolean => {
     const length = lengthOf(data);
     const all = state.doc.length + length;
     if (length <= typedMax || all <= pageLengthMax) return false;
-    report(strings.tooLong(millions(all), millions(pageLengthMax)));
+    report(strings.tooLong(numberOf(all), numberOf(pageLengthMax)));
     return true;
   };
   return Prec.highest(

@@ -21,11 +21,11 @@ export const strings = {
       '{count, plural, one {A picture is missing, because the clipboard didn’t hold it. Copy that picture alone and paste it.} other {# pictures are missing, because the clipboard didn’t hold them. Copy each alone and paste it.}}',
       { count },
     ),
-  tooLong: (millions: string, millionsMax: string): string =>
+  tooLong: (count: string, countMax: string): string =>
     t(
       'clipboard.tooLong',
-      'Nothing was added: with it this page would have {millions} million characters, and {millionsMax} million is the most that stays quick to write on. Add it in parts, on several pages.',
-      { millions, millionsMax },
+      'Nothing was added: with it this page would have {count} characters, and {countMax} is the most that stays quick to write on. Add it in parts, on several pages.',
+      { count, countMax },
     ),
   failed: t('clipboard.failed', 'That didn’t work. Reload the page and try again.'),
 };

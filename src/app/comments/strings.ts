@@ -25,4 +25,10 @@ export const strings = {
       '{count, plural, one {{count} resolved comment} other {{count} resolved comments}}',
       { count },
     ),
+  moveDraft: {
+    title: t('comments.moveDraft.title', 'Move your unsent comment here?'),
+    text: t('comments.moveDraft.text', 'You began it on other words.'),
+    no: t('comments.moveDraft.no', 'Finish it there'),
+    yes: t('comments.moveDraft.yes', 'Move it'),
+  },
 } as const;

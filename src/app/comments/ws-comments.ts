@@ -43,6 +43,7 @@ import { commentDraftId, type Draft } from './comment-drafts.ts';
 import '../people/ws-avatar.ts';
 import '../people/ws-mentions.ts';
 import { DirectoryController } from '../people/directory.ts';
+import { ask } from '../../ui/ask.ts';
 
 interface Placed extends CommentThread {
   /** Undefined if nothing of its text is left. */
@@ -56,6 +57,9 @@ const quoteShown = 90;
 
 const positionsOf = (threads: readonly Placed[]): string =>
   threads.map(({ id, at }) => `${id} ${String(at)}`).join('\n');
+
+/** @public Used through `load.comments`, which knip cannot follow. */
+export const askToMoveDraft = (): Promise<boolean> => ask(strings.moveDraft);
 
 @customElement('ws-comments')
 export class WsComments extends LitElement {

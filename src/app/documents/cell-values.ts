@@ -1,5 +1,6 @@
 /** Reads a table's cells as days and flags. What could mean two things is not read, and stays text. */
 import { scan } from './dates/grammar/scan.ts';
+import { viewerDate } from '../../ui/today.ts';
 
 export interface CellValue {
   readonly value: string | boolean;
@@ -38,7 +39,21 @@ function readDay(cell: string, pattern: RegExp): CellValue | undefined {
   // Anything but a time may change the meaning, as the end of a range does.
   const isDate =
     /^(?:$|(?:T|,? )\d\d?:\d\d[^→]*$)/.test(rest) && new Date(value).getUTCDate() === Number(day);
-  return isDate ? { value, isWhole: rest === '' } : undefined;
+  return isDate ? { value: dayOfMoment(value, rest) ?? value, isWhole: rest === '' } : undefined;
+}
+
+/** A time with an offset is an instant, which may fall on another day in the person's zone. */
+function dayOfMoment(day: string, rest: string): string | undefined {
+  const [, time, offset = ''] =
+    /^(?:T|,? )([\d:]+(?:\.\d+)?(?: ?[ap]m)?) ?(?=[zug+-])\(?(?:Z|UTC|GMT)? ?([+-]\d\d?(?::?\d\d)?)?\)?$/i.exec(
+      rest.replace(' (', ' '),
+    ) ?? [];
+  if (time === undefined) return undefined;
+  const [, hour = '', minute = '', half] = /^(\d+):(\d+).*?([ap])?m?$/i.exec(time) ?? [];
+  const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (/p/i.test(half) ? 12 : 0);
+  const [, sign = '+', aheadHours = '0', aheadMinutes = '0'] = /^(.)(\d\d??):?(\d\d)?$/.exec(offset) ?? [];
+  const ahead = Number(`${sign}1`) * (60 * Number(aheadHours) + Number(aheadMinutes));
+  return viewerDate(Date.parse(day) + (60 * hours + Number(minute) - ahead) * 60_000);
 }
 
 /** A day with a named month and its year, as the app shows it in any of its languages. */

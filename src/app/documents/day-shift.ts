@@ -6,6 +6,12 @@ import { isDay } from '../../workspace/model/card-values.ts';
 import { shiftBetween } from './dates/series.ts';
 import type { DayShift } from './kind.ts';
 import { strings } from './day-shift-strings.ts';
+import { inThisCentury } from '../../ui/today.ts';
+
+function complete({ currentTarget }: Event): void {
+  const input = currentTarget as HTMLInputElement;
+  if (input.value !== inThisCentury(input.value)) input.value = inThisCentury(input.value);
+}
 
 /** Undefined: the person cancelled. */
 export async function askForShift(firstDay: string): Promise<DayShift | undefined> {
@@ -19,6 +25,8 @@ export async function askForShift(firstDay: string): Promise<DayShift | undefine
         min="1971-01-01"
         max="2999-12-31"
         value=${firstDay}
+        @blur=${complete}
+        @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && complete(event)}
     /></label>`,
   );
   const day = form?.get('day');

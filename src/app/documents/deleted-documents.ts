@@ -1,7 +1,7 @@
 /** The deleted documents that the space still holds (WHO9). */
 import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { isPurged } from '../../workspace/model/folders.ts';
-import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
+import { titleOfPage } from '../../workspace/model/titles.ts';
 import type { DocumentsSession } from '../session/space-session.ts';
 import { untitledOf, kinds } from './by-kind.ts';
 
@@ -21,6 +21,6 @@ export const restorableDocuments = (session: DocumentsSession): CatalogueEntry[]
 
 export function shownTitleOf(session: DocumentsSession, { documentId, kind, title }: CatalogueEntry): string {
   if (title !== '' || kind !== 'page') return title || untitledOf(kind);
-  const line = titleOf(session.pageOf(documentId).start(titleUnits).split('\n'));
+  const line = titleOfPage(session.pageOf(documentId));
   return line === kinds.page.storedUntitled ? kinds.page.untitled : line;
 }

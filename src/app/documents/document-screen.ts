@@ -24,6 +24,7 @@ import type { DocumentElement, Items } from './kind.ts';
 import { ValuesController } from './values-controller.ts';
 import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { recordedTitle } from './dates/local-dates.ts';
+import { followToday } from '../../ui/today.ts';
 
 const noticeMs = 10_000;
 const deletedShown = 50;
@@ -50,6 +51,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
   constructor() {
     super();
     keepFocus(this);
+    followToday(this);
     // After a deletion the focus may be on the body.
     const key = (event: KeyboardEvent): void => this.#key(event);
     this.addController({

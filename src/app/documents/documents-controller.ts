@@ -27,7 +27,7 @@ import { documentHref, parseRoute } from '../session/route.ts';
 import { whenIdle } from '../../space/tab/when-idle.ts';
 import type { RecentDocument } from '../session/space-list-session.ts';
 import type { ContentSession, DocumentsSession, SpaceSession } from '../session/space-session.ts';
-import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
+import { titleOfPage } from '../../workspace/model/titles.ts';
 import { afterFrame } from '../../ui/after-frame.ts';
 import { Following } from '../../ui/following.ts';
 import { tell } from '../../ui/tell.ts';
@@ -316,7 +316,7 @@ export class DocumentsController {
   #lineOf(session: DocumentsSession, { documentId, kind }: CatalogueEntry): string {
     if (kind === 'unknown') return 'Made by a newer version';
     if (kind !== 'page') return kinds[kind].storedUntitled;
-    return titleOf(session.pageOf(documentId).start(titleUnits).split('\n'));
+    return titleOfPage(session.pageOf(documentId));
   }
 
   // ── What people do ─────────────────────────────────────────────────────────────────────────────
@@ -332,18 +332,19 @@ export class DocumentsController {
   }
 
   /** Makes a document, fills it with what its kind begins with, and goes there. */
-  async create(kind: DocumentKind): Promise<void> {
+  async create(kind: DocumentKind): Promise<boolean> {
     const content = await kinds[kind].content().catch((): undefined => {
       tell(this.#host, 'remark-made', frameStrings.unloaded);
     });
     const session = this.#session;
-    if (session === undefined || content === undefined) return;
+    if (session === undefined || content === undefined) return false;
     const documentId = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
     content.begin(session.valuesOf(documentId));
     const replacesPage = kind !== 'page' && this.#isUntouched(session);
     session.catalogue.transact(document => addDocument(document, documentId, kind, ''));
     if (replacesPage) this.#remove(session.firstPage);
     this.open(documentId);
+    return true;
   }
   /** The space has only the empty page that it began with, and nobody else has come or is awaited. */
   #isUntouched(session: DocumentsSession & Pick<SpaceSession, 'awaitedSince' | 'status'>): boolean {

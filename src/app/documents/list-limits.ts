@@ -11,6 +11,7 @@ import { noteLengthMax } from '../../workspace/model/notes.ts';
 import { numberOf } from '../../ui/format.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
 import { listStrings } from './list-strings.ts';
+import { literalText } from '../../workspace/text/stored-text.ts';
 
 const sentence = (cut: keyof typeof listStrings.cut, max: number, texts: readonly string[]): string[] =>
   texts.length === 0 ? [] : [listStrings.cut[cut](numberOf(max), examples(texts.map(withLocalDates)))];
@@ -21,7 +22,7 @@ const titleOf = ({ title }: ListItem): string => title;
 
 export const cardOf = (item: ListItem): IncomingCard => ({
   title: item.title,
-  note: noteOf(item),
+  note: item.isMarkdown === true ? noteOf(item) : literalText(noteOf(item)),
   tags: item.tags,
   people: item.people,
   ...item.card?.values,
@@ -29,7 +30,7 @@ export const cardOf = (item: ListItem): IncomingCard => ({
 
 /** A title that is too long also stands whole at the start of the note. */
 export const wholeNoteOf = ({ title, note }: IncomingCard): string =>
-  title.length > titleLengthMax ? `${title}\n\n${note}`.trimEnd() : note;
+  title.length > titleLengthMax ? `${literalText(title)}\n\n${note}`.trimEnd() : note;
 
 /** `noteMax`: only cards from a list have their notes cut. */
 export function cutsOfBoard(columns: BoardContent['columns'], noteMax = noteLengthMax): string[] {

@@ -6,7 +6,9 @@ const numbered = /^(\d{1,3})[.)]\s+(.*)$/su;
 const bulleted = /^[-*+•◦▪·–]\s+/u;
 
 /** A task's checkbox: as Markdown has it, or as Copy draws it. */
-const box = /^(?:\[[ xX]?\]|[☐☑☒]\ufe0f?)\s+/u;
+const box = /^(?:\[[ xX]?\]\s+|[☐☑☒]\ufe0f?\s*)/u;
+export const isTicked = (line: string): boolean => /^\s*(?:\S{1,4}\s+)?(?:\[[xX]\]\s|[☑☒])/u.test(line);
+
 /** The locales of languages that write a dot after the day. */
 const locales = ['de', 'de-AT', 'da', 'nb', 'fi', 'cs', 'sk', 'sl', 'hr', 'et', 'lv', 'is', 'en'];
 let months: ReadonlySet<string> | undefined;

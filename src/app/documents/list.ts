@@ -4,7 +4,7 @@
  */
 import type { Dated } from '../../base/time-span.ts';
 import type { CardValues } from '../../workspace/model/card-values.ts';
-import { withoutMarkers } from './list-markers.ts';
+import { isTicked, withoutMarkers } from './list-markers.ts';
 import { cleanText } from './markdown-files.ts';
 import { guessLayout, isKnown, isValue } from './table-layout.ts';
 import { literalRows, parseRows, type ParsedRows } from './table-rows.ts';
@@ -20,6 +20,8 @@ export interface ListItem {
   readonly group: string;
   /** The other cells, each with the name of its column if it has one. */
   readonly rest: readonly (readonly [name: string, value: string])[];
+  /** `rest` is Markdown. Otherwise it is literal text. */
+  readonly isMarkdown?: boolean;
   readonly tags: readonly string[];
   readonly people: readonly string[];
   /** Its number of places, if the list gives one. */
@@ -58,8 +60,7 @@ export function readText(source: string, html = ''): List | ParsedRows {
   // Tabs that only indent lines make no table.
   const hasCells = /[^\t\n]\t/.test(text);
   // A formatted list needs no guessing: its commas make no table, and its numbers are markers.
-  if (!hasCells && /<[ou]l\b/.test(html))
-    return listOfLines(withoutMarkers(text.split('\n'), /<ol\b/.test(html)));
+  if (!hasCells && /<[ou]l\b/.test(html)) return listOfMarkedLines(text, /<ol\b/.test(html));
   const table =
     hasCells && isOwnCopy(html) ? literalRows(text) : parseRows(text, hasCells ? '\t' : undefined);
   const { rows } = table;
@@ -71,9 +72,7 @@ export function readText(source: string, html = ''): List | ParsedRows {
   if (hasCells && rows.length === 1 && isAlike && !layout.roles.includes('skip')) return listOfLines(first);
   const isHeaded =
     head.filter(isKnown).length > 1 || (layout.header === 0 && rows.every(row => row.length > 1));
-  return hasCells || (isHeaded && rows.length > layout.header + 1)
-    ? table
-    : listOfLines(withoutMarkers(text.split('\n')));
+  return hasCells || (isHeaded && rows.length > layout.header + 1) ? table : listOfMarkedLines(text);
 }
 
 export const plainItem = (title: string): ListItem => ({
@@ -90,6 +89,17 @@ const listOfLines = (lines: readonly string[]): List => ({
   items: lines.filter(Boolean).map(plainItem),
   remarks: [],
 });
+
+export const doneCard = { card: { values: { isDone: true }, covered: [] } } as const;
+
+function listOfMarkedLines(text: string, isKnownNumbered = false): List {
+  const lines = text.split('\n').filter(line => line.trim() !== '');
+  const items = withoutMarkers(lines, isKnownNumbered).map((title, n) => ({
+    ...plainItem(title),
+    ...(isTicked(lines[n] ?? '') && doneCard),
+  }));
+  return { title: '', items: items.filter(({ title }) => title !== ''), remarks: [] };
+}
 
 export const textOfRow = (row: readonly string[] = []): string => row.filter(Boolean).join(' ');
 

@@ -1,6 +1,6 @@
 /** Handles a list pasted into a field. Loaded at the first such paste. */
 import type { ListKind } from '../../base/document-kinds.ts';
-import { textOfRow, type List } from './list.ts';
+import { readText, textOfRow, type List } from './list.ts';
 import { readerFor } from './table-readers.ts';
 import type { ParsedRows } from './table-rows.ts';
 import { previewCells } from './ws-paste-preview.ts';
@@ -8,8 +8,13 @@ import { listStrings } from './list-strings.ts';
 
 export { addCards } from './document-writer.ts';
 export { fitItems } from './list-limits.ts';
-export { readText, rowsMax } from './list.ts';
+export { rowsMax } from './list.ts';
 export { addAnswerItems, addSlotItems } from './slot-table/writer.ts';
+
+export async function readPasted(kind: ListKind, text: string, html: string): Promise<List | ParsedRows> {
+  const isFormattedList = kind === 'board' && /<li\b/i.test(html) && !/<table\b/i.test(html);
+  return isFormattedList ? (await import('./pasted-cards.ts')).cardsOfHtml(html) : readText(text, html);
+}
 
 /** Shows a guessed layout first. Undefined: the person stopped. */
 export async function listOfCells(

@@ -115,7 +115,9 @@ function guessRoles(head: readonly string[], body: Rows, width: number): Role[] 
       !head[at] &&
       cells.length > 0 &&
       cells.every((cell, n) => bullet.test(cell) || cell.replace(/\)$/, '.') === `${String(n + 1)}.`);
-    roles.push(isMarks ? 'skip' : named === undefined || roles.includes(named) ? 'field' : named);
+    // Jira writes a column for each label.
+    const isTaken = named !== undefined && named !== 'tags' && named !== 'people' && roles.includes(named);
+    roles.push(isMarks ? 'skip' : named === undefined || isTaken ? 'field' : named);
   }
   if (roles.includes('title')) return roles;
   const fitness = columns.map((cells, at): number => {

@@ -40,8 +40,13 @@ export function listOfRows(table: ParsedRows, layout = guessLayout(table.rows)):
     if (unread.length > 0) remarks.push(listStrings.unclear[key](unread));
     readers.set(at, read);
   }
-  const readRow = (row: readonly string[]): ListItem => itemOf(row, names, layout, readers);
   const isTodoist = names[0] === 'TYPE' && names[1] === 'CONTENT';
+  // Todoist and our own export write Markdown into their cells.
+  const isMarkdown = isTodoist || names.join().startsWith('Column,Card,Note,Tags,People');
+  const readRow = (row: readonly string[]): ListItem => ({
+    ...itemOf(row, names, layout, readers),
+    ...(isMarkdown && { isMarkdown }),
+  });
   return {
     title,
     items: isTodoist ? todoistItems(body, readRow) : body.map(readRow),

@@ -26,7 +26,7 @@ export const takesLists =
     const field = event.currentTarget as HTMLElement;
     load()
       .then(async lists => {
-        const pasted = lists.readText(text, html);
+        const pasted = await lists.readPasted(kind, text, html);
         if (('rows' in pasted ? pasted.rows.length - 1 : pasted.items.length) > lists.rowsMax) {
           tell(field, 'remark-made', strings.listTooLong);
           return;

@@ -3,10 +3,11 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { addCard, beginBoard, readBoard } from '../../workspace/model/board.ts';
 import { beginPoll, setSeveral, addAnswer } from '../../workspace/model/poll.ts';
-import { spanText, viewerZone } from '../../base/time-span.ts';
+import { spanText } from '../../base/time-span.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
 import { strings } from './template-strings.ts';
 import { dateOf } from '../../ui/format.ts';
+import { viewerZone } from '../../ui/today.ts';
 
 export interface Template {
   readonly id: string;

@@ -7,6 +7,7 @@ import { Facet, StateEffect, type Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
 import type { PictureTaker } from '../images/store-picture.ts';
 import { afterOpening, load as chunks } from '../chunks.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 const isLoaded = Facet.define<true, boolean>({ combine: values => values.length > 0 });
 
@@ -33,7 +34,7 @@ export function clipboardEntrance(taker: PictureTaker): Extension {
     again.add(repeated);
     event.preventDefault();
     const paste = (): unknown => view.contentDOM.dispatchEvent(repeated);
-    load(view, taker).then(paste, paste);
+    void holdTyping(load(view, taker).then(paste, paste), true);
     return true;
   };
   const how = { bubbles: true, cancelable: true };

@@ -60,7 +60,7 @@ describe('the length limit of a page', () => {
       give(type, lines(pageLengthMax));
       expect(page.text()).toBe('here: ');
       expect(said).toEqual([
-        expect.stringMatching(/^Nothing was added: .* 4\.2 million .* on several pages\.$/),
+        expect.stringMatching(/^Nothing was added: .* 4,194,304 .* on several pages\.$/),
       ]);
       give(type, lines(pageLengthMax - 6));
       expect(page.text()).toHaveLength(pageLengthMax);

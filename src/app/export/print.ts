@@ -11,6 +11,7 @@ import type { ListedDocument } from '../documents/documents-controller.ts';
 import { fragmentOf } from '../page/as-html.ts';
 import { withVersions } from '../merge/with-versions.ts';
 import './print.css';
+import { headTitleLine } from '../page/title-line.ts';
 
 let sheet: HTMLElement | undefined;
 
@@ -30,6 +31,7 @@ export function layOut(
   sheet.className = 'asPaper' in content ? 'print-sheet grid' : 'print-sheet';
   sheet.append(fragmentOf(markdown, new ImageStore(session)));
   page?.mark(sheet);
+  headTitleLine(sheet);
   if (page?.legend)
     sheet.append(Object.assign(document.createElement('small'), { textContent: page.legend }));
   document.body.append(sheet);

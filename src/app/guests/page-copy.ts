@@ -8,6 +8,7 @@ import { safeHref } from '../../workspace/export/safe-href.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { exportedMarkdown } from '../../space/pages/shown-markdown.ts';
+import { truncate } from '../../base/shorten.ts';
 
 function nodesOf({ childNodes }: Node): PageNode[] {
   return [...childNodes].flatMap((node): PageNode[] => {
@@ -28,16 +29,18 @@ export async function copyPage(
   session: SpaceSession,
   { documentId, title }: ListedDocument,
 ): Promise<PageCopy> {
-  const [{ blocksOf }, { withVersions }] = await Promise.all([
+  const [{ blocksOf }, { withVersions }, { headTitleLine }] = await Promise.all([
     import('../page/page-elements.ts'),
     import('../merge/with-versions.ts'),
+    import('../page/title-line.ts'),
   ]);
   const { text, mark } = withVersions(session, session.pageOf(documentId));
   const article = document.createElement('article');
   for (const { element } of blocksOf({ text, picture: () => undefined })) article.append(element);
   mark(article);
+  headTitleLine(article);
   // The first line of the source may be a comment, which readers do not see.
-  const firstLine = article.firstElementChild?.textContent.slice(0, 80) ?? '';
+  const firstLine = truncate(article.firstElementChild?.textContent ?? '', 80);
   return {
     title: title || firstLine,
     nodes: nodesOf(article),

@@ -2,7 +2,7 @@
 import { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { markdown } from '../editor/markdown.ts';
-import { preview } from '../editor/preview/preview.ts';
+import { preview, titleLine } from '../editor/preview/preview.ts';
 import { shownPictures } from '../editor/preview/images.ts';
 import type { TableOrder } from '../../space/tables/order.ts';
 import { ordersField } from '../editor/preview/tables.ts';
@@ -37,6 +37,7 @@ export function pastView(
         markdown,
         imageStore === undefined ? [] : shownPictures(imageStore),
         preview,
+        titleLine,
         ordersField.init(() => orders),
         theme,
       ],

@@ -60,7 +60,13 @@ export class FileNames {
     const beside = cleanPath(file.startsWith('/') ? file : folderOf(from) + file);
     return this.#exact.has(beside)
       ? beside
-      : (this.#paths.get(beside.toLowerCase()) ?? this.named(file, from));
+      : (this.#paths.get(beside.toLowerCase()) ?? this.named(file, from) ?? this.#withoutFolders(file));
+  }
+
+  /** A file that was chosen by itself has lost the folders that the address names. */
+  #withoutFolders(file: string): string | undefined {
+    const wanted = cleanPath(file).toLowerCase();
+    return this.#byName.get(nameIn(wanted))?.find(path => wanted.endsWith(`/${path.toLowerCase()}`));
   }
 
   /** The file that `[[name]]` means on the page `from`; the name may have folders. */

@@ -1,5 +1,5 @@
 /** Reads one file into the documents that it holds. Their links are resolved later, by `Parcel`. */
-import { asTyped } from '../../workspace/text/stored-text.ts';
+import { literalText } from '../../workspace/text/stored-text.ts';
 import { pictureAddress } from '../clipboard/clip.ts';
 import { readDocument, readExported, type ExportedDocument } from '../documents/exported-data.ts';
 import { titleOfFile } from '../documents/file-names.ts';
@@ -90,7 +90,7 @@ export class Reader {
     if (exportedAt === undefined && isKanban(text))
       return [{ ...decoded, title: title || titleOfFile(path), ...readKanban(text) }];
     // A Markdown file means what Markdown says. A text file was typed without it in mind.
-    const markdown = /\.te?xt$/i.test(path) ? asTyped(text) : text;
+    const markdown = /\.te?xt$/i.test(path) ? literalText(text) : text;
     return [pageOf(decoded, (member.frontMatter ?? '') + markdown)];
   }
 

@@ -261,7 +261,9 @@ export class Finder {
     // A card that moves to another board brings copies of old comments.
     if (card === undefined || by.deviceId !== found.by || !card.comments.some(one => one.wallMs === wallMs))
       return [];
-    const isInvolved = card.isMine || card.comments.some(one => this.isOwn(one.by.deviceId));
+    const isInvolved = card.comments.some(
+      one => one.wallMs < wallMs && (card.isMine || this.isOwn(one.by.deviceId)),
+    );
     return [{ ...found, id: cardCommentId(by.deviceId, wallMs), ...this.#commentEntry(text, isInvolved) }];
   }
 

@@ -31,6 +31,7 @@ import { examples } from '../documents/examples.ts';
 import { readReview } from '../../workspace/model/review.ts';
 import { shownNotice } from '../documents/notices.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
+import { followToday } from '../../ui/today.ts';
 
 export { newsOf };
 
@@ -85,6 +86,11 @@ export class WsNews extends LitElement {
 
   get #news(): News {
     return newsOf(this.session);
+  }
+
+  constructor() {
+    super();
+    followToday(this);
   }
 
   protected override willUpdate(): void {

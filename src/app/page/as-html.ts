@@ -7,6 +7,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { blocksOf } from './page-elements.ts';
 import { rightToLeft } from '../editor/right-to-left.ts';
 import type { ImageStore, StoredImage } from '../images/image-store.ts';
+import { headTitleLine } from './title-line.ts';
 
 /** Longer than a book, and the browser lays it all out at once: such a text stays plain. */
 const textUnitsMax = 4 * 1024 * 1024;
@@ -94,6 +95,7 @@ export function htmlFile(title: string, text: string, imageStore: ImageStore, hr
   });
   meta({ charset: 'utf-8' });
   page.body.append(fragmentOf(text, imageStore, hrefOf));
+  headTitleLine(page.body);
   // The style is written into the text: the app's Content Security Policy refuses a style in an element, even
   // in a document that is never shown.
   const html = page.documentElement.outerHTML.replace('</head>', () => `<style>${style}</style></head>`);

@@ -13,3 +13,21 @@ export function markTitleLine(block: HTMLElement): void {
   if (hasLink || line.toString().length > titleLineLengthMax) return;
   line.surroundContents(Object.assign(document.createElement('span'), { className: 'title-line' }));
 }
+
+/** For paper, files and guests, which lack the reading view's styles: makes that line a heading. */
+export function headTitleLine(page: ParentNode): void {
+  const block = page.firstElementChild;
+  if (!(block instanceof HTMLElement)) return;
+  markTitleLine(block);
+  const line = block.querySelector('.title-line');
+  if (line === null) return;
+  const heading = document.createElement('h1');
+  if (block.dir !== '') heading.dir = block.dir;
+  heading.append(...line.childNodes);
+  line.remove();
+  block.before(heading);
+  block.normalize();
+  if (block.firstChild?.nodeName === 'BR') block.firstChild.remove();
+  if (block.firstChild instanceof Text) block.firstChild.data = block.firstChild.data.replace(/^\n/, '');
+  if (block.children.length === 0 && block.textContent === '') block.remove();
+}

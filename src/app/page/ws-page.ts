@@ -24,6 +24,7 @@ import { styles } from './ws-page.styles.ts';
 import type { WsReading } from './ws-reading.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { pageStrings } from './strings.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 @customElement('ws-page')
 export class WsPage extends LitElement {
@@ -113,8 +114,7 @@ export class WsPage extends LitElement {
 
   /** Searches the whole page. */
   async find(): Promise<void> {
-    const { openFind } = await load.find();
-    if (this.#open !== undefined) openFind(this.#open.view);
+    await holdTyping(load.find().then(({ openFind }) => this.#open && openFind(this.#open.view)));
   }
 
   /** On a narrow page the button to read would cover text that was scrolled below it. */
@@ -195,7 +195,6 @@ export class WsPage extends LitElement {
   }
   /** The editor works without these, so a failure is not reported. */
   async #aid(opening: number): Promise<void> {
-    // Until Find has loaded, the word that follows its shortcut would be typed into the page.
     preload('reading', 'find');
     const { page, session } = this;
     try {

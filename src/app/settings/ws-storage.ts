@@ -21,12 +21,13 @@ import { ask } from '../../ui/ask.ts';
 import { base } from '../../ui/base.styles.ts';
 import { nameOf } from '../../ui/names.ts';
 import { lostSentences } from '../status/notice-strings.ts';
-import { dayOf, spaceNameOf } from './space-name.ts';
+import { spaceNameOf } from './space-name.ts';
 import { storageStrings, takenSentence } from './strings.ts';
 import { styles } from './ws-storage.styles.ts';
 import { isSafariTab } from '../session/safari.ts';
 import { deviceLabel, nameOfDevice } from '../people/device-name.ts';
 import { errorText } from '../status/error-strings.ts';
+import { today } from '../../ui/today.ts';
 
 type NameOf = (space: string, day: string) => string;
 
@@ -101,7 +102,7 @@ export class WsStorage extends LitElement {
   }
   /** A long name is cut, so that the date still fits. */
   #fileName(session: DocumentsSession, nameOf: NameOf, end: string): string {
-    return fileNameOf(nameOf(truncate(spaceNameOf(session), 50), dayOf(new Date())), end);
+    return fileNameOf(nameOf(truncate(spaceNameOf(session), 50), today().date), end);
   }
   #saveLink(session: DocumentsSession & Pick<SpaceSession, 'shareLink'>): void {
     const text = storageStrings.linkFile(spaceNameOf(session), session.shareLink(), session.isReader);

@@ -14,6 +14,7 @@ import {
   type Draft,
   forgetDeletedQuote,
 } from '../comments/comment-drafts.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -46,20 +47,28 @@ export class CommentingController {
   }
 
   async #open(commenting: Commenting): Promise<void> {
-    if (commenting.type === 'begin') this.#begin(commenting.from, commenting.to);
+    if (commenting.type === 'begin') await this.#begin(commenting.from, commenting.to);
     else this.#read(commenting.thread, false);
-    await this.#showPanel();
-    if (commenting.type === 'begin' || commenting.keyed) await this.#space.panel.focusComments();
+    const shown = this.#showPanel();
+    const willType = commenting.type === 'begin' || commenting.keyed;
+    await (willType ? holdTyping(shown.then(() => this.#space.panel.focusComments())) : shown);
   }
   async #showPanel(): Promise<void> {
     if (!this.#panels.people) await this.#panels.showPeople(true);
     await load.beside();
     this.#space.panel.show('comments');
   }
-  #begin(from: number, to: number): void {
+  /** A page has one unsent comment, which moves to other words only if its author agrees. */
+  async #begin(from: number, to: number): Promise<void> {
     const page = this.#space.page?.page;
     if (page === undefined) return;
-    this.draft = { anchor: page.anchorOf(from, to), quote: page.text().slice(from, to) };
+    const draft = { anchor: page.anchorOf(from, to), quote: page.text().slice(from, to) };
+    const unsent = storedDraft(this.#space.shown);
+    const position = unsent && page.positionOf(unsent.anchor);
+    const isElsewhere =
+      position !== undefined && position.from < position.to && (position.from !== from || position.to !== to);
+    const mayMove = !isElsewhere || (await (await holdTyping(load.comments())).askToMoveDraft());
+    this.draft = mayMove ? draft : (unsent ?? draft);
     storeDraftPosition(this.#space.shown, this.draft);
     this.#space.requestUpdate();
   }

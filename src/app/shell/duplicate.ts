@@ -6,6 +6,7 @@ import type { ListedDocument } from '../documents/documents-controller.ts';
 import { documentHref } from '../session/route.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { strings } from './strings.ts';
+import { titleOfPage } from '../../workspace/model/titles.ts';
 
 /** Puts a copy after the document, in the same folder, and goes there. One with dates asks for its first day. */
 export async function duplicate(
@@ -26,9 +27,13 @@ export async function duplicate(
     content.copy(session, documentId, copy, shift);
   }
   const next = documents[documents.findIndex(one => one.documentId === documentId) + 1];
+  // A page without a title is named by its first line, which may already say that it is a copy.
+  const isNamed =
+    kind === 'page' &&
+    original.title === '' &&
+    (session.pageOf(copy).text() === '' || titleOfPage(session.pageOf(copy)) !== shown);
   session.catalogue.transact(catalogue => {
-    // A page without a title is named by its first line.
-    addDocument(catalogue, copy, kind, kind === 'page' && original.title === '' ? '' : strings.copyOf(shown));
+    addDocument(catalogue, copy, kind, isNamed ? '' : strings.copyOf(shown));
     placeDocument(catalogue, session.firstPage, copy, next?.documentId);
     moveInto(catalogue, copy, rowsOf(catalogue, [original]).find(row => row.document)?.parent?.id);
   });

@@ -26,6 +26,7 @@ import { strings } from './strings.ts';
 import { listedFiles, fileListOf, moveFile } from '../attachments/listed-files.ts';
 import { tell } from '../../ui/tell.ts';
 import { frameStrings } from '../session/frame-strings.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 export type RailRow =
   | Row<ListedDocument>
@@ -124,9 +125,11 @@ export class FoldersController {
   /** Runs one of the dialogs. */
   ask(run: (dialogs: typeof folderDialogs, catalogue: SpaceSession['catalogue']) => Promise<void>): void {
     const catalogue = this.#following.target?.catalogue;
-    import('./folder-dialogs.ts')
-      .then(({ folderDialogs: dialogs }) => catalogue && run(dialogs, catalogue))
-      .catch(() => tell(this.#host, 'remark-made', frameStrings.unloaded));
+    holdTyping(
+      import('./folder-dialogs.ts').then(
+        ({ folderDialogs: dialogs }) => catalogue && run(dialogs, catalogue),
+      ),
+    ).catch(() => tell(this.#host, 'remark-made', frameStrings.unloaded));
   }
   moveItem(what: DocumentId | OpId, title: string, parent: Folder | undefined): MenuItem {
     return {

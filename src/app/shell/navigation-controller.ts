@@ -10,6 +10,7 @@ import type { PanelsController } from './panels-controller.ts';
 import type { SearchLocation } from './ws-search.ts';
 import type { WsSpace } from './ws-space.ts';
 import { tell } from '../../ui/tell.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -53,9 +54,13 @@ export class NavigationController {
     this.#space.requestUpdate();
   }
 
+  /** Called when the next document has the focus. */
+  #arrived: (() => void) | undefined;
+
   create(kind: DocumentKind): void {
     this.#expect();
-    void this.#documents.create(kind);
+    const arrival = new Promise<void>(resolve => (this.#arrived = resolve));
+    void holdTyping(this.#documents.create(kind).then(isCreated => (isCreated ? arrival : undefined)));
     void this.#panels.showRail(false);
   }
   #expect(): void {
@@ -70,7 +75,7 @@ export class NavigationController {
     if (there === null) return;
     if (this.#focusNext && this.#focusFor !== shown) {
       this.#focusNext = false;
-      void there.updateComplete.then(() => there.focus());
+      void there.updateComplete.then(() => there.focus()).then(this.#arrived);
     }
     const wanted = this.#wanted;
     if (wanted === undefined || wanted.document.documentId !== shown) return;

@@ -9,6 +9,7 @@ import { homeHref, settingsHref } from '../session/route.ts';
 import type { SessionController } from '../session/session-controller.ts';
 import type { NavigationController } from './navigation-controller.ts';
 import type { WsRail } from './ws-rail.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 interface SpaceParts {
   readonly documents: DocumentsController;
@@ -27,7 +28,7 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
   const { view } = documents;
   const shown = view === undefined || view.atHome || view.atSettings ? undefined : view.current;
   const document = on ?? shown;
-  const inRail = (does: () => void) => () => void panels.showRail(true).then(does);
+  const inRail = (focusField: () => unknown) => () => void holdTyping(panels.showRail(true).then(focusField));
   const move = (step: -1 | 1) =>
     document !== undefined && documents.canMove(document.documentId, step)
       ? () => documents.move(document.documentId, step)
@@ -44,7 +45,7 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
     'import-folder': () => void load.beside().then(() => rail().chooseFolder()),
     read: page === null ? undefined : () => void page.read(),
     duplicate: document && (() => void load.beside().then(() => rail().duplicate(document))),
-    rename: document && inRail(() => void rail().rename(document.documentId)),
+    rename: document && inRail(() => rail().rename(document.documentId)),
     'move-up': move(-1),
     'move-down': move(1),
     delete: document && documents.canRemove ? () => documents.askToRemove(document) : undefined,

@@ -15,6 +15,7 @@ import { kindOf } from '../../workspace/model/catalogue.ts';
 import { addressOfInvitation } from '../sharing/pasted-invitation.ts';
 import { formStyles } from '../../ui/form.styles.ts';
 import { listedTitle } from '../documents/listed-title.ts';
+import { followToday } from '../../ui/today.ts';
 
 /** How many documents, from all spaces, are shown as recent. */
 const recentMax = 6;
@@ -32,6 +33,7 @@ export class WsHome extends LitElement {
 
   constructor() {
     super();
+    followToday(this);
     let stop: (() => void) | undefined;
     this.addController({
       hostConnected: () => (stop = watchNews(() => this.requestUpdate())),

@@ -35,6 +35,7 @@ import { frameStrings } from '../session/frame-strings.ts';
 import { canHaveGuests, guestLinkStrings, openGuestLink } from '../documents/guest-links.ts';
 import { Following } from '../../ui/following.ts';
 import { guideHref } from '../session/guide-link.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 /** The type of a dragged document, so that nothing else is taken for one. */
 const dragType = 'application/x-peerloom-document';
@@ -127,7 +128,10 @@ export class WsRail extends LitElement {
     this.renderRoot.querySelector<HTMLElement>(`.documents a[href="${href}"]`)?.focus();
   }
 
-  async rename(documentId: DocumentId): Promise<void> {
+  rename(documentId: DocumentId): Promise<void> {
+    return holdTyping(this.#showRenameField(documentId));
+  }
+  async #showRenameField(documentId: DocumentId): Promise<void> {
     const { session } = this;
     const kind = this.view?.documents.find(one => one.documentId === documentId)?.kind;
     if (session === undefined || kind === undefined) return;

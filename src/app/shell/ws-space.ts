@@ -46,6 +46,7 @@ import type { WsTopbar } from './ws-topbar.ts';
 import './ws-topbar.ts';
 import { keepOffTypedLine, watchKeyboard } from '../../ui/typing.ts';
 import { oneNoticeAtATime } from '../status/urgency.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 @customElement('ws-space')
 export class WsSpace extends LitElement {
@@ -91,7 +92,7 @@ export class WsSpace extends LitElement {
     listenForFiles(this);
     watchKeyboard(this);
     keepOffTypedLine(this, () => this.renderRoot.querySelector('.status:not(:empty)'));
-    this.addEventListener('commands-pressed', () => void this.#runCommand('palette'));
+    this.addEventListener('commands-pressed', () => void holdTyping(this.#runCommand('palette')));
   }
 
   /** The editor, when a page is shown. */
@@ -113,7 +114,7 @@ export class WsSpace extends LitElement {
    */
   protected override firstUpdated(): void {
     afterOpening(() => this.#loadBeside());
-    loadToolsSoon(this, () => void this.#runCommand('palette'));
+    loadToolsSoon(this, () => void holdTyping(this.#runCommand('palette')));
   }
   #loadBeside(): void {
     load.beside().then(

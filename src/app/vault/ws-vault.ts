@@ -4,13 +4,14 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { truncate } from '../../base/shorten.ts';
 import { fileNameOf } from '../documents/markdown-files.ts';
 import { saveFile } from '../../ui/save-file.ts';
-import { dayOf, spaceNameOf } from '../settings/space-name.ts';
+import { spaceNameOf } from '../settings/space-name.ts';
 import type { DocumentsSession, ReplicaSession, SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import type { VaultSession, VaultView } from '../session/vault-session.ts';
 import { styles } from './vault.styles.ts';
 import { faultStrings, fetchedSentence, lacksSentences, readingSentence, strings } from './strings.ts';
 import './ws-vault-fetch.ts';
+import { today } from '../../ui/today.ts';
 
 /** How often "3 min ago" is written again. */
 const redrawEveryMs = 30_000;
@@ -143,7 +144,7 @@ export class WsVault extends LitElement {
     return this.#button(strings.saveBoth, () => {
       const [space, spaceLink] = [spaceNameOf(session), session.shareLink()];
       if (spaceLink === '') return strings.noSpaceLink;
-      const name = fileNameOf(strings.fileName(truncate(space, 50), dayOf(new Date())), 'txt');
+      const name = fileNameOf(strings.fileName(truncate(space, 50), today().date), 'txt');
       saveFile(name, new Blob([strings.file(space, spaceLink, link)], { type: 'text/plain' }));
       vault.linksSaved();
       // In a restricted space, the space's link works only where its access record is.

@@ -1,29 +1,31 @@
 /** Times in the guest's language and zone. Whole days are the same dates everywhere. */
 import { html, nothing, type TemplateResult } from 'lit';
-import { cityOf, viewerZone, wallTime, type TimeSpan } from '../../base/time-span.ts';
+import { cityOf, wallTime, type TimeSpan } from '../../base/time-span.ts';
 import { agoOf, clockOf, formatDate, formatRange, formatShortRange } from '../../ui/format.ts';
 import { wholeDay } from '../../ui/wall-dates.ts';
 import type { Item } from '../../services/guest-links/view.ts';
 import { strings } from './strings.ts';
+import { today, viewerZone } from '../../ui/today.ts';
 
-const ownZone = viewerZone();
 const hours = { hour: 'numeric', minute: '2-digit' } as const;
 
 /** Each render needs the day of every slot of a season. A view's times never change. */
-const knownDates = new WeakMap<TimeSpan, readonly [first: string, last: string]>();
+const knownDates = new WeakMap<TimeSpan, { zone: string; dates: readonly [first: string, last: string] }>();
 /** As `2038-07-10`. A time that ends at midnight has only the day before. */
 function datesOf(when: TimeSpan): readonly [first: string, last: string] {
   const { startMs, endMs, zone, isAllDay } = when;
-  const dateAt = (ms: number): string => wallTime(ms, isAllDay ? zone : ownZone).date;
-  const dates = knownDates.get(when) ?? [dateAt(startMs), dateAt(Math.max(startMs, endMs - 1))];
-  knownDates.set(when, dates);
+  const dateAt = (ms: number): string => wallTime(ms, isAllDay ? zone : viewerZone()).date;
+  const known = knownDates.get(when);
+  if (known?.zone === viewerZone()) return known.dates;
+  const dates = [dateAt(startMs), dateAt(Math.max(startMs, endMs - 1))] as const;
+  knownDates.set(when, { zone: viewerZone(), dates });
   return dates;
 }
 
 /** The day on which it starts. Empty if it has no time. */
 export const dateOf = ({ when }: Item): string => (when ? datesOf(when)[0] : '');
 
-export const isThisYear = (date: string): boolean => parseInt(date, 10) === new Date().getFullYear();
+export const isThisYear = (date: string): boolean => date.startsWith(today().date.slice(0, 4));
 const yearUnlessThis = (date: string) => (isThisYear(date) ? undefined : ('numeric' as const));
 
 export const dayName = (
@@ -40,8 +42,9 @@ export const daysName = (first: string, last: string): string =>
   });
 
 /** It was entered in another zone than the one in which it is shown. */
-export const isElsewhere = ({ when }: Item): boolean => when?.isAllDay === false && when.zone !== ownZone;
-export const zoneNote = (): string => strings().zone(cityOf(ownZone));
+export const isElsewhere = ({ when }: Item): boolean =>
+  when?.isAllDay === false && when.zone !== viewerZone();
+export const zoneNote = (): string => strings().zone(cityOf(viewerZone()));
 
 export function titleOf(item: Item): string {
   const { label, when } = item;

@@ -15,6 +15,7 @@ import '../../ui/fonts.css';
 import './guest.css';
 import { startingLanguage } from './language.ts';
 import { loadLanguage, pageLanguage } from '../../ui/language.ts';
+import { watchToday } from '../../ui/today.ts';
 
 /** Quick at first, for an organiser who is online. 200 guests behind one address stay within the host's default rate. */
 const pollMs = { first: 500, waiting: 20_000, idle: 60_000 };
@@ -78,6 +79,7 @@ function start(root: HTMLElement): void {
     timer = window.setTimeout(() => void poll(pollGrowth * ms), ms);
   };
   const screen = new GuestScreen(root, client, () => pollIn(pollMs.first));
+  watchToday(() => screen.render());
   const poll = async (nextMs = pollMs.waiting): Promise<void> => {
     if (
       document.hidden &&

@@ -19,11 +19,11 @@ import {
 import { removeDocument, renameDocument, restoreDocument, type CatalogueEntry } from '../model/catalogue.ts';
 import { isLive, nodeOf, trashNode } from '../model/edits.ts';
 import type { Target } from '../model/review.ts';
-import { titleOf, titleUnits } from '../model/titles.ts';
+import { titleOfPage } from '../model/titles.ts';
 
 /** @internal */
 export const shownTitle = (context: WorkspaceContext, { documentId, kind, title }: CatalogueEntry): string =>
-  title === '' && kind === 'page' ? titleOf(context.pageOf(documentId).start(titleUnits).split('\n')) : title;
+  title === '' && kind === 'page' ? titleOfPage(context.pageOf(documentId)) : title;
 
 /** @internal */
 export interface Item {

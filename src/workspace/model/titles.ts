@@ -1,5 +1,5 @@
 /** Derives a title for a document that has none of its own. */
-import { shorten } from '../../base/shorten.ts';
+import { shorten, truncate } from '../../base/shorten.ts';
 import { shownText } from '../text/shown-text.ts';
 import { frontMatterEnd } from './front-matter.ts';
 
@@ -9,7 +9,7 @@ let lastParsed: { readonly start: string; readonly text: string | undefined } | 
 /** The text of a line without its Markdown marks; undefined: it has none. */
 function plainTextOf(line: string): string | undefined {
   // A line may be as long as a book.
-  const start = line.slice(0, 400);
+  const start = truncate(line, 400);
   if (lastParsed?.start !== start) lastParsed = { start, text: parsePlainText(start) };
   return lastParsed.text;
 }
@@ -28,7 +28,7 @@ function parsePlainText(start: string): string | undefined {
 }
 
 /** As many lines as another program writes above a page for itself. */
-const aboveMax = 200;
+const aboveMax = 2000;
 const fence = /^(?:---|\+\+\+|\.\.\.)\s*$/;
 
 /**
@@ -64,4 +64,12 @@ const nameIn = (text: string): string | undefined =>
 const shortened = (title: string): string => shorten(title, 80);
 
 /** How far into a page to look for its title, in UTF-16 units. */
-export const titleUnits = 400;
+const titleUnits = 400;
+/** Front matter is no part of that, up to this length. */
+const frontMatterUnitsMax = 64 * 1024;
+
+export function titleOfPage(page: { start(length: number): string }): string {
+  const above = fence.test(page.start(3)) ? frontMatterEnd(page.start(frontMatterUnitsMax)) : 0;
+  // Two more units show whether the last character is whole.
+  return titleOf(truncate(page.start(above + titleUnits + 2), above + titleUnits).split('\n'));
+}

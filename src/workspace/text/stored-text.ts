@@ -94,6 +94,8 @@ export function asTyped(text: string, nextNumber = 1): string {
       const written = text.slice(from, to);
       if (name === 'OrderedList')
         for (const at of datesIn(node, text, from === 0 ? nextNumber : 1)) escapes.add(at);
+      // ">10 people"
+      if (name === 'QuoteMark' && /[\d=]/.test(text.charAt(to))) escapes.add(from);
       if (name === 'HeaderMark' && written === '--') escapes.add(from);
       if (name !== 'LinkReference') return;
       const [, label = '', address = ''] = /^([^]*?\]):\s*<?([^\s>]*)/.exec(written) ?? [];

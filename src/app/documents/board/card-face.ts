@@ -1,18 +1,16 @@
 /** Renders the summary on a closed card, and the list of archived cards. */
 import { html, nothing, type TemplateResult } from 'lit';
-import { viewerZone, wallTime } from '../../../base/time-span.ts';
 import { type Board, type Card, boardTree } from '../../../workspace/model/board.ts';
 import { strings } from './strings.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { cleanTitle } from '../../../base/values.ts';
 import { shownText } from '../../../workspace/text/shown-text.ts';
 import { dayWithoutYear, dayText } from '../../../ui/wall-dates.ts';
+import { today as todayHere } from '../../../ui/today.ts';
 
 /** A note as plain text, for a card's face, and until its editor has loaded. */
 export const withoutMarks = (note: string): string =>
   shownText(note, { hasMarkers: true, labels: 'all' }).text;
-
-const zone = viewerZone();
 
 /** In every language at once, so that all devices agree. */
 export const doneColumn = /^\P{L}*(?:done|finished|completed?|erledigt|fertig|terminé|fait|hecho)\P{L}*$/iu;
@@ -27,7 +25,7 @@ export function dueOf(document: Document, { id, due, isDone = false }: Card): Fa
   if (due === undefined) return undefined;
   const tree = document.tree(boardTree);
   const column = tree.spotOf(id)?.parent;
-  const today = wallTime(Date.now(), zone).date;
+  const today = todayHere().date;
   const day = due.startsWith(today.slice(0, 4)) ? dayWithoutYear(due) : dayText(due);
   if (isDone || (typeof column === 'object' && doneColumn.test(cleanTitle(tree.get(column, 'title')))))
     return { label: strings.met(day), tone: 'met' };

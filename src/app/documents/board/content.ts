@@ -28,6 +28,8 @@ import { firstColumns } from './column-strings.ts';
 import { shownFields } from '../shown-fields.ts';
 import { strings } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';
+import { addComment } from '../../../workspace/model/card-comments.ts';
+import type { Edit } from '../../../workspace/model/edits.ts';
 
 export { items } from './items.ts';
 
@@ -45,16 +47,19 @@ export const daysOf = (session: ContentSession, documentId: DocumentId): readonl
   boardOf(session, documentId).columns.flatMap(({ cards }) => cards.flatMap(({ due }) => due ?? []));
 
 export function copy(session: ContentSession, from: DocumentId, to: DocumentId, shift?: DayShift): void {
+  const comments: Edit[] = [];
   for (const { title, cards } of boardOf(session, from).columns)
     session.valuesOf(to).transact(document => {
       const column = addColumn(document, title);
       for (const card of cards) {
         const id = addCard(document, column, card.title);
         const due = card.due && (shift?.day(card.due) ?? card.due);
-        if (id !== undefined)
-          fillCard(document, id, { ...card, due, isDone: false, note: unticked(card.note) });
+        if (id === undefined) continue;
+        fillCard(document, id, { ...card, due, isDone: false, note: unticked(card.note) });
+        for (const comment of card.comments ?? []) comments.push(addComment(id, comment));
       }
     });
+  for (const add of comments) session.valuesOf(to).transact(document => void add(document));
 }
 
 export function asMarkdown(session: ContentSession, documentId: DocumentId, title: string): string {

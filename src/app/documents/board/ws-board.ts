@@ -48,6 +48,7 @@ import type { WsCard } from './ws-card.ts';
 import '../../../ui/ws-menu.ts';
 import '../../people/ws-avatar.ts';
 import './ws-card.ts';
+import { today } from '../../../ui/today.ts';
 
 /** While someone types in a note, the board is read at most this often. */
 const notesEveryMs = 250;
@@ -230,7 +231,7 @@ export class WsBoard extends DocumentScreen {
     const mover = this.#movers.get(card.key);
     const isHeld = this.#carrying.key === card.key;
     const isDragged = this.#dragged?.key === card.key;
-    return guard([card, mover, isHeld, dropHere, isDragged, this.isReader, this.unseen.has(card.key)], () =>
+    return guard([card, mover, isHeld, dropHere, isDragged, this.isReader, this.unseen.has(card.key), today()], () =>
       this.#card(card, mover, isHeld, dropHere),
     );
   }
@@ -299,7 +300,7 @@ export class WsBoard extends DocumentScreen {
     const held = cards.find(card => card.key === this.#carrying.key);
     const moved = this.#movers.size === 0 ? [] : cards.map(card => this.#movers.get(card.key));
     const isLast = at === this.#board.columns.length - 1;
-    return guard([column, at, isLast, this.isReader, drop, dragged, held, ...moved], () =>
+    return guard([column, at, isLast, this.isReader, drop, dragged, held, today(), ...moved], () =>
       this.#column(column, at, drop, dragged),
     );
   }

@@ -1,5 +1,5 @@
 /** The dialog that shows and edits one card. */
-import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { LitElement, html, noChange, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import { keyed } from 'lit/directives/keyed.js';
@@ -39,6 +39,7 @@ import '../../people/ws-avatar.ts';
 import './ws-card-history.ts';
 import { withoutMarks } from './card-face.ts';
 import { nameOf } from '../../../ui/names.ts';
+import { inThisCentury } from '../../../ui/today.ts';
 
 const strings = all.opened;
 
@@ -113,13 +114,24 @@ export class WsCard extends LitElement {
       </div>`;
   }
 
+  /** The year 2 may be the start of 2027, so the field is not completed until the person leaves it. */
+  #isTypingDue({ due }: Card): boolean {
+    const typed = this.renderRoot.querySelector<HTMLInputElement>('[type=date]:focus')?.value;
+    return typed?.startsWith('00') === true && inThisCentury(typed) === due;
+  }
+
   #tags(card: OpId): StoredText {
     const { editing } = this;
+    const stored = () => cardReader(editing.values.document)(card).tags;
+    /** An imported tag may have a comma in it. */
+    const tagsIn = (text: string): string[] => {
+      const whole = stored().filter(tag => tag.includes(',') && text.includes(tag));
+      return [...whole, ...whole.reduce((rest, tag) => rest.replace(tag, ''), text).split(',')];
+    };
     return {
       id: `${editing.documentId}/${keyOf(card)}/tags`,
-      read: () => cardReader(editing.values.document)(card).tags.join(', '),
-      write: (text, typing) =>
-        editing.apply(changeTags(card, typing.previous.split(','), text.split(',')), typing),
+      read: () => stored().join(', '),
+      write: (text, typing) => editing.apply(changeTags(card, tagsIn(typing.previous), tagsIn(text)), typing),
     };
   }
 
@@ -187,11 +199,12 @@ export class WsCard extends LitElement {
           type="date"
           max="9999-12-31"
           ?readonly=${isReader}
-          .value=${card.due ?? ''}
+          .value=${this.#isTypingDue(card) ? noChange : (card.due ?? '')}
+          @blur=${(event: Event) => ((event.currentTarget as HTMLInputElement).value = card.due ?? '')}
           @change=${(event: Event) => {
             const { value, validity } = event.currentTarget as HTMLInputElement;
             // An incomplete date does not mean that the user wants to clear it.
-            if (validity.valid) editing.apply(setCardValue(id, 'due', value || null));
+            if (validity.valid) editing.apply(setCardValue(id, 'due', inThisCentury(value) || null));
           }}
         />
       </label>

@@ -6,7 +6,7 @@ import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { SheetSlot } from '../../../services/bookings/booking-sheet.ts';
 import { bundled } from '../../../ui/bundles.ts';
-import { viewerZone, wallTime } from '../../../base/time-span.ts';
+import { wallTime } from '../../../base/time-span.ts';
 import { reportUnloaded } from '../dates/dates.ts';
 import type { weekOf } from '../dates/series.ts';
 import { strings } from './strings.ts';
@@ -15,8 +15,7 @@ import { byName, daysOf, shownOf, type Day } from './days.ts';
 import { namesShown } from './people-of-slot.ts';
 import { dayGrid, type CellOwner, type WeekView } from './week-grid.ts';
 import { dayText } from '../../../ui/wall-dates.ts';
-
-const zone = viewerZone();
+import { viewerZone } from '../../../ui/today.ts';
 
 /** A slot's title. The day is in a heading above it, and with `hasHeading` so is its name. */
 export function titleOf({ title, when }: SheetSlot, hasHeading: boolean): TemplateResult {
@@ -86,7 +85,7 @@ export class Agenda {
       this.#week = undefined;
       this.#host.requestUpdate();
     };
-    const toWeek = () => void this.#showWeek((next ? shownOf(next) : wallTime(nowMs, zone)).date);
+    const toWeek = () => void this.#showWeek((next ? shownOf(next) : wallTime(nowMs, viewerZone())).date);
     const isWeek = this.#week !== undefined;
     return html`<div class="bookables">
       <div class="views">
@@ -122,7 +121,7 @@ export class Agenda {
           </button>
         </div>
       </div>
-      ${dated.some(({ when }) => when && shownOf(when).elsewhere !== '') ? html`<p class="promise">${strings.agenda.ownTime(zone)}</p>` : nothing}
+      ${dated.some(({ when }) => when && shownOf(when).elsewhere !== '') ? html`<p class="promise">${strings.agenda.ownTime(viewerZone())}</p>` : nothing}
       ${hasDates && slots.length === 0 ? html`<p class="promise">${strings.agenda.noneMine}</p>` : nothing}
       ${undated.length > 0 ? tilesOf(undated, view) : nothing}
       ${this.#week && hasDates ? this.#grid(this.#week.days, dated, view) : html`${this.#past(past, view)}${list(coming, view)}`}

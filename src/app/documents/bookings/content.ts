@@ -13,7 +13,6 @@ import {
 } from '../../../services/bookings/sign-up.ts';
 import { replyReader } from '../../../guests/members/guest-requests.ts';
 import { groupBy } from '../../../base/group-by.ts';
-import { viewerZone } from '../../../base/time-span.ts';
 import { descriptionOf } from '../../../workspace/model/description.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
 import type { Part } from '../search-parts.ts';
@@ -53,6 +52,7 @@ import { setLimit } from '../../../workspace/model/allowance.ts';
 import { fieldStrings } from '../field-strings.ts';
 import { shownFields } from '../shown-fields.ts';
 import { pickSlotValues } from '../../../services/bookings/slot-values.ts';
+import { viewerZone } from '../../../ui/today.ts';
 
 export { items } from './items.ts';
 

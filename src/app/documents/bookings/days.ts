@@ -1,15 +1,14 @@
 /** Groups a sheet's dated slots by the viewer's days, and by name. */
-import { viewerZone, type TimeSpan } from '../../../base/time-span.ts';
+import { type TimeSpan } from '../../../base/time-span.ts';
 import type { SheetSlot } from '../../../services/bookings/booking-sheet.ts';
 import { showSpan, type ShownSpan } from '../dates/local-dates.ts';
-
-const zone = viewerZone();
+import { viewerZone } from '../../../ui/today.ts';
 
 /** Formatting is slow, and the sheet is read anew after each change. */
 const shownSpans = new Map<string, ShownSpan>();
 export function shownOf(when: TimeSpan): ShownSpan {
-  const key = [when.startMs, when.endMs, when.zone, when.isAllDay].join();
-  const shown = shownSpans.get(key) ?? showSpan(when, zone);
+  const key = [when.startMs, when.endMs, when.zone, when.isAllDay, viewerZone()].join();
+  const shown = shownSpans.get(key) ?? showSpan(when, viewerZone());
   shownSpans.set(key, shown);
   return shown;
 }

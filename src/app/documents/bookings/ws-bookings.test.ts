@@ -10,7 +10,7 @@ import {
 } from '../../../services/bookings/sign-up.ts';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
 import { addSlotNode, addRequest, readBookings } from '../../../services/bookings/booking-sheet.ts';
-import { datedTitle, viewerZone } from '../../../base/time-span.ts';
+import { datedTitle } from '../../../base/time-span.ts';
 import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { documentHref } from '../../session/route.ts';
 import { showSpace } from '../../shell.ts';
@@ -23,6 +23,7 @@ import { WsMenu } from '../../../ui/ws-menu.ts';
 import { asPaper } from './content.ts';
 import { bookingsTable } from './lists.ts';
 import { csvOf } from '../../../workspace/export/csv.ts';
+import { viewerZone } from '../../../ui/today.ts';
 
 const sheetId = 'e'.repeat(32) as DocumentId;
 let session: TestSession;

@@ -91,6 +91,7 @@ import { bookAction, isSelectable, placesText, seatControls, tileStateOf } from 
 import { wholeListOf } from '../../../ui/format.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { slotDetails, slotTextFields } from './slot-details.ts';
+import { today } from '../../../ui/today.ts';
 
 const acts: Readonly<
   Record<RequestStrings['actions'][number], (document: Document, requestId: string) => void>
@@ -519,7 +520,7 @@ export class WsBookings extends DocumentScreen {
             hasHeading,
           };
           // A click changes one of up to two thousand tiles.
-          return guard([JSON.stringify([slotView, this.#selection.placesOf(slot)])], () =>
+          return guard([JSON.stringify([slotView, this.#selection.placesOf(slot)]), today()], () =>
             this.#renderSlot(slotView),
           );
         },

@@ -10,6 +10,7 @@ import type { EditRequest } from './edit-dates.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
 import { frameStrings } from '../../session/frame-strings.ts';
 import { strings } from '../editing-strings.ts';
+import { holdTyping } from '../../../ui/hold-typing.ts';
 
 export function reportUnloaded(host: HTMLElement, error: unknown): void {
   console.error(error);
@@ -19,7 +20,7 @@ export function reportUnloaded(host: HTMLElement, error: unknown): void {
 /** If the dialog cannot be loaded, typed text stays text. */
 export async function chooseDates(host: HTMLElement, request: DatesRequest): Promise<DatesAnswer> {
   try {
-    return await (await import('./ws-dates.ts')).askDates(request);
+    return await holdTyping(import('./ws-dates.ts').then(({ askDates }) => askDates(request)));
   } catch (error) {
     reportUnloaded(host, error);
     return request.lines && 'text';
@@ -50,7 +51,7 @@ export function editItems<Item extends Scheduled>(
   const load = () => import('./edit-dates.ts');
   const failed = (error: unknown): void => reportUnloaded(host, error);
   const edit = (isNameOnly: boolean) => () =>
-    void load().then(({ editItem }) => editItem({ ...request, isNameOnly }), failed);
+    void holdTyping(load().then(({ editItem }) => editItem({ ...request, isNameOnly }), failed));
   const endSeries = () =>
     void load().then(({ deleteFollowing }) => deleteFollowing(editing, item, items), failed);
   return [

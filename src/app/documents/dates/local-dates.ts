@@ -1,17 +1,11 @@
 /**
  * Formats dates in the page's locale. Stored titles stay English, so that every device writes the same one.
  */
-import {
-  cityOf,
-  datedTitle,
-  wallTime,
-  type Dated,
-  type TimeSpan,
-  viewerZone,
-} from '../../../base/time-span.ts';
+import { cityOf, datedTitle, wallTime, type Dated, type TimeSpan } from '../../../base/time-span.ts';
 import { spanStrings } from '../../../ui/span-strings.ts';
 import { showsStoredForm, dayText, clockText, withLocalDates } from '../../../ui/wall-dates.ts';
 import { nameStrings } from '../../../ui/name-strings.ts';
+import { viewerZone } from '../../../ui/today.ts';
 
 export interface ShownSpan {
   /** `2027-01-02` */
@@ -75,8 +69,6 @@ export function localTitle(when: Dated, zone = when.zone): string {
   return [when.label, day, hours].filter(Boolean).join(', ');
 }
 
-const ownZone = viewerZone();
-
 interface Titled {
   readonly title: string;
   readonly when?: Dated | undefined;
@@ -84,7 +76,7 @@ interface Titled {
 
 /** An item as this person's screen shows it. */
 export const shownTitle = ({ title, when }: Titled): string =>
-  when ? localTitle(when, ownZone) : title || nameStrings.untitled;
+  when ? localTitle(when, viewerZone()) : title || nameStrings.untitled;
 
 /** An item in the zone that it was planned in, with that zone's city. Empty if it has no title. */
 export const fullTitle = ({ title, when }: Titled): string =>

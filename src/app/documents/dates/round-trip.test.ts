@@ -1,7 +1,7 @@
 /** What the app writes, it reads: each of our formats, in each locale, typed, pasted and imported. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { datedTitle, viewerZone, wallTime, type Dated } from '../../../base/time-span.ts';
+import { datedTitle, wallTime, type Dated } from '../../../base/time-span.ts';
 import { dateOf, formatDate, formatRange, onDay, timeOf, whenOf } from '../../../ui/format.ts';
 import { clockText, dayText, dayWithoutYear, wholeDay } from '../../../ui/wall-dates.ts';
 import { timeCells } from '../bookings/lists.ts';
@@ -13,6 +13,7 @@ import { orderIn, parseDates } from './parse.ts';
 import { locales, useLocale } from './phrases/locales.testing.ts';
 import { outcomeOf } from './phrases/typing.testing.ts';
 import { spanOver } from './series.ts';
+import { viewerZone } from '../../../ui/today.ts';
 
 const today = '2027-03-01';
 const dayMs = 86_400_000;

@@ -9,14 +9,7 @@ import { showModal } from '../../../ui/back.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { formStyles } from '../../../ui/form.styles.ts';
-import {
-  cityOf,
-  viewerZone,
-  type Dated,
-  identityOf,
-  overlapsAmong,
-  wallTime,
-} from '../../../base/time-span.ts';
+import { cityOf, type Dated, identityOf, overlapsAmong, wallTime } from '../../../base/time-span.ts';
 import type { DateOrder } from './calendar-days.ts';
 import { orderIn, parseDates, parseSentence, type OpenOrder, type Reading, type Sentence } from './parse.ts';
 import { DateError, todayIn, weekdayOf, weekOf, repeats as allRepeats } from './series.ts';
@@ -30,6 +23,7 @@ import { datesOf, type Form } from './form-dates.ts';
 import { styles } from './ws-dates.styles.ts';
 import { columnOfWeekday, dayText, weekdayName } from '../../../ui/wall-dates.ts';
 import { quoted } from '../../../ui/quote-strings.ts';
+import { viewerZone } from '../../../ui/today.ts';
 
 /** With neither, the dialog begins with an empty form. */
 export interface DatesInput {

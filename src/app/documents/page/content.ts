@@ -10,11 +10,14 @@ import { copyMark } from './strings.ts';
 export function begin(): void {
   // A new page starts empty.
 }
-/** A page is named by its first line, so that line is marked as a copy. */
+/** A page is named by its first line, so that line is marked as a copy, unless a word there would break its syntax. */
 export function copy(session: DocumentsSession, from: DocumentId, to: DocumentId): void {
   const text = unticked(exportedMarkdown(session, from));
   const line = /\S[^\n]*/.exec(text);
-  const end = line === null ? 0 : line.index + line[0].trimEnd().length;
+  const end =
+    line === null || /^(?:```|~~~|[-+*_]{3}|<|\$\$|\[.*\]:)|\|/.test(line[0])
+      ? 0
+      : line.index + line[0].trimEnd().length;
   const insert = end === 0 ? text : `${text.slice(0, end)} ${copyMark}${text.slice(end)}`;
   if (insert !== '') session.pageOf(to).edit([{ from: 0, to: 0, insert }]);
 }

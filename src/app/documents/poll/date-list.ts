@@ -1,7 +1,6 @@
 /** A date poll: for each date a bar with its counts, this person's reply, and everyone's names one tap away. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import { viewerZone } from '../../../base/time-span.ts';
 import { icons } from '../../../ui/all-icons.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import { nameOf } from '../../../ui/names.ts';
@@ -11,6 +10,7 @@ import type { Answer } from '../../../workspace/model/poll.ts';
 import { showSpan, shownTitle } from '../dates/local-dates.ts';
 import { chosenMark } from './outcome.ts';
 import { strings } from './strings.ts';
+import { today, viewerZone } from '../../../ui/today.ts';
 
 export interface DateRows {
   /** Undefined while the poll is open. */
@@ -33,14 +33,13 @@ export interface DateRows {
 }
 
 const signs = { yes: icons.check, maybe: icons.maybe, no: icons.close };
-const zone = viewerZone();
 
 const bestMark = (isBest: boolean): TemplateResult =>
   html`<span class="top-choice ${isBest ? '' : 'unseen'}">${icons.star}${strings.dates.best}</span>`;
 
 function badgeOf({ when }: Answer): TemplateResult | typeof nothing {
   if (when === undefined) return nothing;
-  const { date, day } = showSpan(when, zone);
+  const { date, day } = showSpan(when, viewerZone());
   return html`<time datetime=${date} title=${day} aria-hidden="true"
     >${dayText(date, { weekday: 'short' })}
     <b>${Number(date.slice(-2))}</b> ${dayText(date, { month: 'short' })}</time
@@ -50,7 +49,7 @@ function badgeOf({ when }: Answer): TemplateResult | typeof nothing {
 /** `hasYear`: the badge alone would leave the year in doubt. */
 function headOf({ when, title }: Answer, hasYear: boolean): TemplateResult {
   if (when === undefined) return html`<b>${title || strings.untitled}</b>`;
-  const { date, day, shortHours, ending, elsewhere } = showSpan(when, zone);
+  const { date, day, shortHours, ending, elsewhere } = showSpan(when, viewerZone());
   const details = [ending, when.label, elsewhere, hasYear ? date.slice(0, 4) : '']
     .filter(Boolean)
     .join(' · ');
@@ -99,8 +98,10 @@ export class DateList {
       else this.#order = 'by-date';
       this.#changed();
     };
-    const thisYear = String(new Date().getFullYear());
-    const hasYear = answers.some(({ when }) => when && !showSpan(when, zone).date.startsWith(thisYear));
+    const thisYear = today().date.slice(0, 4);
+    const hasYear = answers.some(
+      ({ when }) => when && !showSpan(when, viewerZone()).date.startsWith(thisYear),
+    );
     return html`<section class="dates" aria-label=${strings.dates.grid}>
       <header>
         <button type="button" title=${strings.dates.sort} @click=${sort}>

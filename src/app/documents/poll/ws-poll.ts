@@ -69,6 +69,7 @@ import { ruleStrings } from './rule-strings.ts';
 import { ruleNotice } from './rule-notices.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import { fullTitle, recordedTitle } from '../dates/local-dates.ts';
+import { today } from '../../../ui/today.ts';
 
 const ruleChangesShown = 3;
 /** More avatars would push the count away, so the rest are shown as a number. */
@@ -292,7 +293,7 @@ export class WsPoll extends DocumentScreen {
       this.opened.has(answer.key),
     ]);
     return guard(
-      [signature, this.viewer.directory],
+      [today(), signature, this.viewer.directory],
       () =>
         html`<li data-key=${answer.key} class=${isWinner ? 'winner' : ''}>
           ${

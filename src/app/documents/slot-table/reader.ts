@@ -1,5 +1,5 @@
 /** Reads a table as the slots of a sheet, or the answers of a poll. Whatever is not imported is reported. */
-import { datedTitle, identityOf, viewerZone } from '../../../base/time-span.ts';
+import { datedTitle, identityOf } from '../../../base/time-span.ts';
 import { cleanTitle } from '../../../base/values.ts';
 import { DateError } from '../dates/series.ts';
 import { plainItem, type List, type ListItem } from '../list.ts';
@@ -12,6 +12,7 @@ import { strings } from './strings.ts';
 import { frameOf, placesIn } from '../table-list.ts';
 import { mapSlotValues, readSlotValues, type SlotValues } from '../../../services/bookings/slot-values.ts';
 import { fieldStrings } from '../field-strings.ts';
+import { viewerZone } from '../../../ui/today.ts';
 
 const problemsShownMax = 5;
 

@@ -29,6 +29,8 @@ const wholeTables = EditorState.transactionFilter.of(transaction => {
     const isShrinking =
       changes.empty && head !== previous && isInside(previous) && !transaction.isUserEvent('select.pointer');
     if (isInside(anchor)) anchor = head < anchor ? to : from;
+    // A triple click selects a line with its break, and so ends where the table begins.
+    else if (head === from && anchor < head && transaction.isUserEvent('select.pointer')) head = from - 1;
     else if (anchor < head) head = isShrinking && head < previous ? from - 1 : to;
     else head = isShrinking && head > previous ? to + 1 : from;
   }

@@ -6,6 +6,8 @@ import { flawSentence } from '../strings.ts';
 
 const zip = (parts: Record<string, string>) =>
   zipSync(Object.fromEntries(Object.entries(parts).map(([path, xml]) => [path, strToU8(xml)])));
+const part = (name: string, inner: string) =>
+  `<w:${name} xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">${inner}</w:${name}>`;
 const text = (value: string) => `<c t="inlineStr"><is><t>${value}</t></is></c>`;
 
 test('a workbook arrives as displayed, and what is hidden or damaged is skipped and named', async () => {
@@ -31,8 +33,6 @@ test('a workbook arrives as displayed, and what is hidden or damaged is skipped 
 });
 
 test('Word’s numbers go on across paragraphs, and text that a style hides stays out', async () => {
-  const part = (name: string, inner: string) =>
-    `<w:${name} xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">${inner}</w:${name}>`;
   const p = (words: string, properties = '') =>
     `<w:p><w:pPr>${properties}</w:pPr><w:r><w:t>${words}</w:t></w:r></w:p>`;
   const item = (at: string) => `<w:numPr><w:ilvl w:val="${at}"/><w:numId w:val="1"/></w:numPr>`;
@@ -58,4 +58,22 @@ test('Word’s numbers go on across paragraphs, and text that a style hides stay
     /start="1"><li>Roof.*Q &amp; A.*start="2"><li>Fair.*<li>2a\) Tent<\/li><\/ul><\/li><\/ol><h2>3\. Fees/,
   );
   expect(flaws).toEqual([{ type: 'skipped', what: 'hidden-text' }]);
+});
+
+test('Word’s fields, unknown elements, code and nested list styles arrive as displayed', async () => {
+  const run = (words: string, properties = '') => `<w:r>${properties}<w:t>${words}</w:t></w:r>`;
+  const code = (words: string) => `<w:p>${run(words, '<w:rPr><w:rFonts w:ascii="Consolas"/></w:rPr>')}</w:p>`;
+  const { html } = await readWord(
+    zip({
+      'word/styles.xml': part(
+        'styles',
+        '<w:style w:type="paragraph" w:styleId="B2"><w:name w:val="List Bullet 2"/></w:style>',
+      ),
+      'word/document.xml': part(
+        'document',
+        `<w:body><w:p>${run('Pay ')}<w:fldSimple>${run('85 ')}</w:fldSimple><w:future>${run('euros')}</w:future></w:p>${code('if a:')}${code('  b')}<w:p><w:pPr><w:pStyle w:val="B2"/></w:pPr>${run('Tent')}</w:p></w:body>`,
+      ),
+    }),
+  );
+  expect(html).toBe('<p>Pay 85 euros</p><pre>if a:\n  b</pre><ul><li><ul><li>Tent</li></ul></li></ul>');
 });

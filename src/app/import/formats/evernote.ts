@@ -11,6 +11,7 @@ import { freeName } from '../../documents/markdown-files.ts';
 import { Refusal, memberOf, type Member } from '../member.ts';
 import { addressOf, frontMatterWith, resourceOf, type Resource } from './notes.ts';
 import { escaped, select } from './xml.ts';
+import { viewerDate } from '../../../ui/today.ts';
 
 const textIn = (parent: XmlElement | undefined, name: string): string =>
   select(parent, name)[0]?.text.trim() ?? '';
@@ -61,7 +62,10 @@ function htmlOf(
 ): string {
   const unused = new Map(resources);
   const tasks = select(note, 'task').map(task => {
-    const due = textIn(task, 'dueDate').replace(/^(\d{4})(\d\d)(\d\d).*/, ' (due $1-$2-$3)');
+    const dueMs = Date.parse(
+      textIn(task, 'dueDate').replace(/^(\d{4})(\d\d)(\d\dT\d\d)(\d\d)/, '$1-$2-$3:$4:'),
+    );
+    const due = Number.isNaN(dueMs) ? '' : ` (due ${viewerDate(dueMs)})`;
     return `<li>${box(textIn(task, 'taskStatus') === 'completed')}${escaped(textIn(task, 'title') + due)}</li>`;
   });
   const body = textIn(note, 'content')

@@ -10,6 +10,7 @@ import { headerRowMax } from '../../documents/table-layout.ts';
 import { Refusal, reasonOf } from '../member.ts';
 import { openOfficeFile, type OfficeFile } from './office.ts';
 import { attribute, rootOf, select, type Element } from './xml.ts';
+import { inScript, readsOnTheLine, type Script } from '../../clipboard/raised-text.ts';
 
 interface Workbook {
   readonly strings: readonly string[];
@@ -39,10 +40,20 @@ function positionOf(reference = ''): [column: number, row: number] {
   ];
 }
 
+function textOfRun(run: Element): string {
+  const text = select(run, 't')
+    .map(one => one.text)
+    .join('');
+  const script = /^su(?:per|b)/.exec(attribute(select(run, 'rPr', 'vertAlign')[0], 'val') ?? '')?.[0] as
+    | Script
+    | undefined;
+  return script === undefined || readsOnTheLine(text) ? text : inScript(text, script);
+}
+
 /** Without phonetic hints. */
 const stringOf = (item: Element): string =>
-  [...select(item, 't'), ...select(item, 'r', 't')]
-    .map(({ text }) => text)
+  [item, ...select(item, 'r')]
+    .map(textOfRun)
     .join('')
     .replace(/_x([\dA-F]{4})_/gi, (_, code: string) => String.fromCharCode(parseInt(code, 16)));
 
@@ -110,6 +121,12 @@ function displayed(cell: Element, { strings, formats, epoch }: Workbook): string
   }
 }
 
+/** Parts beside a sheet's cells that are left out, by the type of their relation. */
+const skippedRelations = [
+  ['comments', 'comments'],
+  ['drawing', 'charts'],
+] as const;
+
 function readSheet(file: OfficeFile, path: string, workbook: Workbook): Omit<Sheet, 'name'> {
   const sheet = rootOf(file.part(path));
   if (sheet === undefined) throw new Refusal('damaged');
@@ -163,9 +180,9 @@ function readSheet(file: OfficeFile, path: string, workbook: Workbook): Omit<She
       ...skipped('hidden-columns', [...hiddenColumns]),
       ...skipped('hidden-rows', [...hiddenRows]),
       ...skipped('unreadable-cells', [...odd]),
-      ...([...relations.values()].some(({ type }) => type === 'comments')
-        ? [{ type: 'skipped', what: 'comments' } as const]
-        : []),
+      ...skippedRelations
+        .filter(([related]) => [...relations.values()].some(({ type }) => type === related))
+        .map(([, what]): Flaw => ({ type: 'skipped', what })),
     ],
   };
 }

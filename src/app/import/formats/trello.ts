@@ -5,6 +5,7 @@ import { listOf, textOf, textsOf, valuesOf, type Values } from '../../documents/
 import { literal } from '../../../workspace/export/literal.ts';
 import { safeHref } from '../../../workspace/export/safe-href.ts';
 import type { Labels } from '../label-strings.ts';
+import { viewerDate } from '../../../ui/today.ts';
 
 export const isTrello = (json: Values): boolean =>
   Array.isArray(json.lists) && Array.isArray(json.cards) && json.peerloom === undefined;
@@ -25,9 +26,8 @@ function groupedBy(items: readonly Values[], keyOf: (item: Values) => unknown): 
 
 /** Trello stores an instant, and shows its day in the viewer's time zone. */
 function dayOf(instant: unknown): string | undefined {
-  const date = new Date(textOf(instant));
-  if (Number.isNaN(date.getTime())) return undefined;
-  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+  const atMs = Date.parse(textOf(instant));
+  return Number.isNaN(atMs) ? undefined : viewerDate(atMs);
 }
 
 const checklistOf = ({ name, checkItems }: Values, unnamed: string): string =>

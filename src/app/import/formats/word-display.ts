@@ -42,6 +42,38 @@ function numeral(number: number, format = ''): string {
 const [open, close] = ['\ufdd0', '\ufdd1'];
 const styleDepthMax = 20;
 
+/** The style that `rewrite` gives to paragraphs of code. */
+export const codeStyle = 'PeerloomCode';
+const monospace = /\bmono\b|courier|consolas|menlo|monaco|lucida console|fira code|source code|cascadia/i;
+
+/** The elements around text that mammoth reads, or that Word does not display. It drops all others with their text. */
+const knownContainers = new Set(
+  'body p r t tbl tr tc hyperlink sdt sdtContent customXml ins del moveTo moveFrom smartTag object drawing pict txbxContent footnote endnote comment'.split(
+    ' ',
+  ),
+);
+
+const hasText = (element: XmlElement): boolean =>
+  localName(element.name) === 't' ||
+  element.children.some(child => child instanceof XmlElement && hasText(child));
+
+const runOf = (prefix: string, text: string): XmlElement =>
+  new XmlElement(`${prefix}r`, {}, [new XmlElement(`${prefix}t`, {}, [new XmlText(text)])]);
+
+/** Replaces unknown elements that hold text, such as fields, by their content. `prefix`: that of Word's own names. */
+function unwrapped(node: XmlElement['children'][number], prefix: string): XmlElement['children'] {
+  if (!(node instanceof XmlElement) || node.name !== prefix + localName(node.name)) return [node];
+  const name = localName(node.name);
+  if (name === 'cr' || name === 'ptab') return [new XmlElement(prefix + (name === 'cr' ? 'br' : 'tab'))];
+  if (knownContainers.has(name) || !hasText(node)) return [node];
+  // A pronunciation stands above its word.
+  const content =
+    name === 'ruby'
+      ? [...select(node, 'rubyBase'), runOf(prefix, '('), ...select(node, 'rt'), runOf(prefix, ')')]
+      : node.children;
+  return content.flatMap(child => unwrapped(child, prefix));
+}
+
 export class WordDisplay {
   hasHiddenText = false;
   readonly #styles: ReadonlyMap<string | undefined, XmlElement>;
@@ -49,6 +81,7 @@ export class WordDisplay {
   /** By abstract list: the last number of each level. */
   readonly #counters = new Map<Element, number[]>();
   readonly #restarted = new Set<Element>();
+  #prefix = '';
 
   constructor(styles: string | undefined, numbering: string | undefined) {
     this.#styles = new Map(
@@ -60,6 +93,7 @@ export class WordDisplay {
   rewrite(xml: string): string {
     const root = rootOf(xml);
     if (root === undefined) return xml;
+    this.#prefix = root.name.slice(0, root.name.indexOf(':') + 1);
     this.#visit(root, []);
     return xmlOf(root);
   }
@@ -78,7 +112,23 @@ export class WordDisplay {
     return vanish !== undefined && !/^(?:0|false|off)$/.test(attribute(vanish, 'val') ?? '');
   }
 
+  /** mammoth reads no fonts, and HTML would collapse the indentation. */
+  #markCode(paragraph: XmlElement, styles: readonly XmlElement[]): void {
+    const runs = select(paragraph, 'r').filter(hasText);
+    const fontOf = (run: Element): string =>
+      [run, ...this.#chain(valueOf(run, 'rPr', 'rStyle')), ...styles].flatMap(
+        one => attribute(select(one, 'rPr', 'rFonts')[0], 'ascii') ?? [],
+      )[0] ?? '';
+    const isPlain = [paragraph, ...styles].every(
+      one => select(one, 'pPr', 'numPr').length + select(one, 'pPr', 'outlineLvl').length === 0,
+    );
+    if (!isPlain || runs.length === 0 || !runs.every(run => monospace.test(fontOf(run)))) return;
+    const style = new XmlElement(`${this.#prefix}pStyle`, { [`${this.#prefix}val`]: codeStyle });
+    paragraph.children.unshift(new XmlElement(`${this.#prefix}pPr`, {}, [style]));
+  }
+
   #visit(element: XmlElement, inherited: readonly XmlElement[]): void {
+    element.children = element.children.flatMap(child => unwrapped(child, this.#prefix));
     const isParagraph = localName(element.name) === 'p';
     const styles = isParagraph ? this.#chain(valueOf(element, 'pPr', 'pStyle')) : inherited;
     const hidden = select(element, 'r').filter(run => this.#isHidden(run, styles));
@@ -91,17 +141,13 @@ export class WordDisplay {
     if (!isParagraph || select(properties, 'rPr', 'del').length > 0) return;
     const isEmpty = element.text.trim() === '';
     if (isEmpty && this.#isHidden(properties, styles)) return;
+    this.#markCode(element, styles);
     const [list, level = '0'] = ['numId', 'ilvl'].map(
       name => [element, ...styles].flatMap(one => valueOf(one, 'pPr', 'numPr', name) ?? [])[0],
     );
     const label = list !== undefined && /^\d$/.test(level) ? this.#next(list, Number(level)) : '';
     if (label === '' || isEmpty) return;
-    const prefix = element.name.slice(0, -1);
-    element.children.unshift(
-      new XmlElement(`${prefix}r`, {}, [
-        new XmlElement(`${prefix}t`, {}, [new XmlText(open + label + close)]),
-      ]),
-    );
+    element.children.unshift(runOf(this.#prefix, open + label + close));
   }
 
   /** Counts one paragraph, and returns its number as displayed. Empty for a bullet. */

@@ -2,7 +2,7 @@
 import mammoth from 'mammoth';
 import type { Flaw, SkippedPart } from '../../documents/incoming.ts';
 import { openOfficeFile } from './office.ts';
-import { WordDisplay, withNumbers } from './word-display.ts';
+import { WordDisplay, codeStyle, withNumbers } from './word-display.ts';
 
 const styleMap = [
   "p[style-name='Title'] => h1:fresh",
@@ -10,6 +10,14 @@ const styleMap = [
   "p[style-name='Intense Quote'] => blockquote > p:fresh",
   "r[style-name='Emphasis'] => em",
   'comment-reference => sup',
+  `p.${codeStyle} => pre:separator('\\n')`,
+  // Each of these styles is the first level of a list of its own, and only looks nested.
+  ...[2, 3, 4, 5].flatMap(level =>
+    Object.entries({ Bullet: 'ul', Number: 'ol' }).map(
+      ([kind, tag]) =>
+        `p[style-name='List ${kind} ${String(level)}'] => ${'ul|ol > li > '.repeat(level - 1)}${tag} > li:fresh`,
+    ),
+  ),
 ];
 
 /** What mammoth skips: its name, the parts that may have it, and how it shows there. */

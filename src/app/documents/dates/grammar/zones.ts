@@ -1,6 +1,7 @@
 /** Time zones in typed text: as an offset, as an abbreviation, or by their city. */
-import { cityOf, viewerZone } from '../../../../base/time-span.ts';
+import { cityOf } from '../../../../base/time-span.ts';
 import type { Line, Match } from './line.ts';
+import { viewerZone } from '../../../../ui/today.ts';
 
 /** The shapes that `Intl` gives in our languages: CEST, MESZ, HAE. */
 const abbreviation = /^(?:[A-Z]{1,3}T|[MOW]ES?Z|H[AN][A-Z]{1,2})$/;

@@ -8,7 +8,7 @@ import { element, isElement, textOf, type Child, type Element } from './html-tre
 import { inScript } from './raised-text.ts';
 
 const text = (value: string): Child => ({ type: 'text', value });
-const grouped = (term: string): string =>
+const grouped = (written: string, term = written.trim()): string =>
   /^(?:[\p{N}.,]+|\p{L}|\([^()]*\))$/u.test(term) ? term : `(${term})`;
 
 /** MathML on one line: `(a+b)/2`, `x²`, `√2`. */
@@ -42,7 +42,7 @@ function formulaOf(node: Child): string {
     case 'mphantom':
       return '';
     default:
-      return terms.join('').trim();
+      return terms.join("");
   }
 }
 

@@ -70,7 +70,7 @@ test('assignments, mentions, replies and polls are found once, and outlast a rel
   });
   new Note(ana, boardId, boardTree, card.id).page.replace(0, 0, 'From @Bo');
   ana.catalogue.transact(catalogue => addDocument(catalogue, pollId, 'poll', 'When?'));
-  const all = ['assigned Oars', 'mention From @Bo', 'poll ', 'reply Soon', 'reply Two'];
+  const all = ['assigned Oars', 'mention From @Bo', 'poll ', 'reply Soon', 'comment Two'].sort();
   expect(found().sort()).toEqual(all);
   expect(found(new News(bo)).sort()).toEqual(all);
   news.readIn(boardId, card.key);

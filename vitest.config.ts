@@ -22,7 +22,7 @@ import { signalingPath } from './src/net/signaling.ts';
 import { allowedForms } from './vite.config.ts';
 
 const IN_BROWSER = [
-  'src/{ui,services/bookings,recording/diagram,app}/**/*.test.ts',
+  'src/{ui,services/bookings,recording/diagram,workspace/merge,app}/**/*.test.ts',
   'src/lab/page/*.test.ts',
   'src/space/tab/**/*.test.ts',
   'src/net/webrtc/**/*.test.ts',

@@ -17,7 +17,7 @@ import { conclude, limitOf, ROOT, rowOf, wholeOption, type Row, type Target } fr
 import { freePort } from '../server.ts';
 
 const kinds: Record<StoryKind, { subject: string; stories: number; percentMax: number }> = {
-  meetings: { subject: 'offline meetings', stories: 400, percentMax: 2 },
+  meetings: { subject: 'offline meetings', stories: 400, percentMax: 1 },
   moves: { subject: 'offline collisions with a move', stories: 200, percentMax: 5 },
   collisions: { subject: 'other offline collisions', stories: 400, percentMax: 1 },
 };

@@ -89,6 +89,8 @@ const change =
     return true;
   };
 
+let cutItem: Node | undefined;
+
 const edits: Record<Command, Edit> = {
   enter: (state, dispatch) =>
     inItem(type => splitListItem(type, { checked: false }))(state, dispatch) || splitBlock(state, dispatch),
@@ -116,6 +118,16 @@ const edits: Record<Command, Edit> = {
     const from = $from.before(-1);
     return above ? tr.delete(from, $from.after(-1)).insert(from - above.nodeSize, $from.node(-1)) : tr;
   }),
+  cutLine: (state, dispatch) => {
+    cutItem = state.selection.$from.node(-1);
+    return edits.deleteLine(state, dispatch);
+  },
+  paste: change(({ tr, selection: { $from } }) =>
+    cutItem ? tr.replaceWith($from.before(-1), $from.after(-1), cutItem) : tr,
+  ),
+  // The schema has no command that changes the kind of one item, and the binding no versions.
+  checklist: () => false,
+  restore: state => binding.undo(state) === true,
   addRow: addRowAfter,
   addColumn: addColumnAfter,
   deleteRow,

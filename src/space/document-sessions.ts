@@ -50,6 +50,8 @@ export class TextSession {
   readonly #listeners = new Listeners<Parameters<Notify<TextChange>>>();
   /** The selections that `cursors` last found in the text. */
   #selections = new Map<ReplicaId, Selection>();
+  /** Set for a page of Markdown. It makes the edits of `write` that have structure to record, and returns true for those. */
+  writeWithStructure: ((page: TextSession, changes: readonly TextChange[]) => boolean) | undefined;
 
   constructor(documents: SpaceDocuments, documentId: DocumentId) {
     this.documentId = documentId;
@@ -90,7 +92,8 @@ export class TextSession {
   }
   /** An edit that the editor does not show yet, but will. */
   write(changes: readonly TextChange[], isUntracked?: boolean): void {
-    if (this.isReadOnly) return;
+    if (this.isReadOnly || (isUntracked !== true && this.writeWithStructure?.(this, changes) === true))
+      return;
     this.#driver.edit(this.documentId, changes, false, isUntracked);
     this.notify(changes, undefined);
     this.#wrote(changes);

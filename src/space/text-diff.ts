@@ -18,6 +18,8 @@ const levels = [
   { token: /./gsu, lengthMin: 32 },
 ];
 
+const shapeOf = (rows: string): string => rows.replace(/[^|\n]+/g, '');
+
 /**
  * Each change refers to the text after the ones before it.
  * @internal
@@ -27,6 +29,15 @@ export function diffText(before: string, after: string): TextChange[] {
   /** `at`: where `next` begins in `after`. */
   const compare = (old: string, next: string, at: number, depth: number): void => {
     if (old === next) return;
+    // Rows that keep their shape keep their pipes, so each value stays in its cell.
+    if (depth === 1 && old.startsWith('|') && shapeOf(old) === shapeOf(next)) {
+      const oldCells = old.split('|');
+      for (const [n, cell] of next.split('|').entries()) {
+        compare(oldCells[n] ?? '', cell, at, depth);
+        at += cell.length + 1;
+      }
+      return;
+    }
     const level = levels[depth];
     if (level === undefined || Math.min(old.length, next.length) < level.lengthMin) {
       for (const { from, to, insert } of changesBetween(old, next))

@@ -42,7 +42,7 @@ function formulaOf(node: Child): string {
     case 'mphantom':
       return '';
     default:
-      return terms.join("");
+      return terms.join('');
   }
 }
 

@@ -14,7 +14,7 @@ import { markOverwritten } from '../../space/pages/conflicts.ts';
 import { cellKey, labelsOf, pipesOf, positionOfCharacter } from '../../space/tables/labels.ts';
 import { tableOrders, type TableOrder } from '../../space/tables/order.ts';
 import type { PageSession } from '../session/document-session.ts';
-import { editMarkdown, editTable, mayTouchTable, renumbersList } from '../tables/editing.ts';
+import { editMarkdown, editTable, mayTouchTable, renumbersList } from '../../workspace/editing/tables.ts';
 import { revertEdit } from '../../workspace/merge/tables/undo.ts';
 import { caretCell, cellAt, ordersField, setOrders } from './preview/tables.ts';
 import { overwrittenBy } from './shown.ts';

@@ -14,7 +14,7 @@ import {
 } from '@codemirror/state';
 import type { Axis } from '../../space/tables/labels.ts';
 import { shownInline } from '../../workspace/text/shown-text.ts';
-import type { Placement } from '../tables/editing.ts';
+import type { Placement } from '../../workspace/editing/tables.ts';
 import { nodeAround } from './markup/complete-edit.ts';
 import { cellsIn, pipesIn, rowLine, storedCell, textOfCell, type Cell, type Table } from './table-cells.ts';
 

@@ -136,15 +136,14 @@ export class LocalHistory implements PageHistory {
     return this.#timeline?.deletedWith(id) ?? [];
   }
   restoreVersion(version: PageVersion): boolean {
-    return this.#restore(this.#timeline?.changesTo(version), this.tableOrdersAt(version));
+    return this.restore(version);
   }
-  restore(count: number): boolean {
-    return this.#restore(this.#timeline?.changes(Infinity, count), this.tableOrdersAt(count));
-  }
-  #restore(changes: readonly TextChange[] | undefined, orders: readonly TableOrder[]): boolean {
+  restore(past: number | PageVersion): boolean {
+    const compared = this.#timeline?.comparedWith(past);
+    const orders = this.tableOrdersAt(past);
     return (
-      changes !== undefined &&
-      this.#edit(transaction => this.#engine?.restoreVersion(transaction, changes, orders))
+      compared !== undefined &&
+      this.#edit(transaction => this.#engine?.restoreVersion(transaction, compared, orders))
     );
   }
 }

@@ -143,7 +143,7 @@ export const samples: readonly Sample[] = [
     from: 'Word: plain text of Windows',
     path: 'Sitzung.txt',
     title: 'Sitzung',
-    text: wordText,
+    text: wordText.replace(/^\t/gm, '\u00a0'.repeat(4)),
     bytes: windows('windows-1252', wordText),
   },
   {

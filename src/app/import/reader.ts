@@ -1,5 +1,5 @@
 /** Reads one file into the documents that it holds. Their links are resolved later, by `Parcel`. */
-import { literalText } from '../../workspace/text/stored-text.ts';
+import { asTyped, literalText } from '../../workspace/text/stored-text.ts';
 import { pictureAddress } from '../clipboard/clip.ts';
 import { readDocument, readExported, type ExportedDocument } from '../documents/exported-data.ts';
 import { titleOfFile } from '../documents/file-names.ts';
@@ -89,8 +89,13 @@ export class Reader {
     if (member.exported !== undefined) return exportedMarkdown(decoded, text, member.exported);
     if (exportedAt === undefined && isKanban(text))
       return [{ ...decoded, title: title || titleOfFile(path), ...readKanban(text) }];
-    // A Markdown file means what Markdown says. A text file was typed without it in mind.
-    const markdown = /\.te?xt$/i.test(path) ? literalText(text) : text;
+    // A Markdown file means what Markdown says. A text file was typed without it in mind, unless it begins
+    // with a heading: Notepad adds `.txt` to every name.
+    const markdown = !/\.te?xt$/i.test(path)
+      ? text
+      : /^\s*#{1,6} /.test(text)
+        ? asTyped(text)
+        : literalText(text);
     return [pageOf(decoded, (member.frontMatter ?? '') + markdown)];
   }
 

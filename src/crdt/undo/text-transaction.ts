@@ -116,6 +116,11 @@ export class TextTransaction {
     this.untracked(() => this.takeBack({ inserted: [], deleted, marked: [] }, false));
   }
 
+  /** @internal Like `restore`, as a part of the person's own edit, which undo reverts. */
+  bringBack(deleted: KnownText[]): void {
+    this.#addReverted(this.#undo.localRestore(deleted, this.#nowMs));
+  }
+
   /** Attaches a name to a character for good: a mark of no width, which typed text never joins. */
   tag(id: OpId, name: string, value: Value = true): void {
     const place: RelativePosition = { id, assoc: 1 };

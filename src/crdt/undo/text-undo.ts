@@ -113,6 +113,13 @@ export class TextUndo {
     return ops;
   }
 
+  /** @internal Like `Text.localRestore`, within the present undo step. */
+  localRestore(deleted: KnownText[], nowMs: number): TextReverted | undefined {
+    const done = this.#revert(textEdit({ deleted }));
+    if (done !== undefined) this.#record(done.edit, nowMs);
+    return done?.reverted;
+  }
+
   /** Like `Text.localMark`. */
   localMark(
     from: number,

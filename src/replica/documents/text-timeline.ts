@@ -16,7 +16,7 @@ import type { TextChange, TextOp } from '../../crdt/text/messages.ts';
 import { passagesOf, type Passage } from '../../crdt/text/passages.ts';
 import { RecentHistory, type PastText } from '../../crdt/text/recent-history.ts';
 import type { Text } from '../../crdt/text/text.ts';
-import { changesOf } from '../../crdt/text/versions.ts';
+import { changesOf, type ComparedStretch } from '../../crdt/text/versions.ts';
 import { textSection, type Batch } from '../../sync/batch.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Deliveries } from '../../sync/delivery-order.ts';
@@ -203,9 +203,13 @@ export class TextTimeline {
     }
   }
 
-  /** The changes from now to that version; undefined as above. */
-  changesTo(version: TextVersion): readonly TextChange[] | undefined {
-    return this.#has(version) ? this.#diff(this.#versionAt(Infinity), version) : undefined;
+  /** Compares the present text with a version, or with the text after a number of moments. Undefined as above. */
+  comparedWith(past: TextVersion | number): readonly ComparedStretch[] | undefined {
+    if (typeof past !== 'number' && !this.#has(past)) return undefined;
+    return this.#history.compare([
+      this.#versionAt(Infinity),
+      typeof past === 'number' ? this.#versionAt(past) : past,
+    ]);
   }
 
   #has(version: TextVersion): boolean {

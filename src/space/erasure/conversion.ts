@@ -31,6 +31,7 @@ import { apply, byDocument, changesIn, joined, streamOf, type Change, ownChanges
 import { hasUnknownKind } from './tidy.ts';
 import { clashesWith, ignoresForks, rivalsFor } from './forks.ts';
 import { redo } from './redo.ts';
+import { separateVersions } from './spliced-words.ts';
 
 export interface ConversionContext {
   readonly spaceId: SpaceId;
@@ -141,6 +142,17 @@ export class Conversion {
     const sides = { before, merged, catalogueId, device: deviceIdOf(nobleCrypto, deviceKey) };
     const left = redo(before, merged, [...clashing].filter(isOwn));
     offerHidden(sides, [...lacking.filter(isOwn), ...left]);
+    const listed = merged.document(catalogueId).map('documents').keys();
+    const theirs = this.#newDocuments();
+    for (const [id, own] of byDocument(lacking.filter(change => change.type === 'text' && isOwn(change)))) {
+      // A note's id begins like its board's.
+      const isPage =
+        id === firstPageIdOf(nobleCrypto, spaceId) || listed.some(one => one.startsWith(id.slice(0, 16)));
+      const known = changes.current.get(id);
+      if (!isPage || known === undefined) continue;
+      yield* applied(theirs, known);
+      separateVersions({ ...sides, theirs }, id, own);
+    }
     // Review offers the values of nodes, and the titles in the catalogue.
     const unoffered = left.filter(({ carried }) => carried.documentId !== catalogueId).map(withoutTrees);
     const invalid = [...(isUnverified === true ? this.#invalid : []), ...unoffered];

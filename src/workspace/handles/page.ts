@@ -2,17 +2,23 @@
 import type { SpaceText } from '../../space/space-text.ts';
 import { exportedMarkdown } from '../../space/pages/shown-markdown.ts';
 import { DocumentHandle } from './document.ts';
+import { writeWithStructure } from '../editing/program-edits.ts';
 
 /** A page's contents, as plain data. */
 export interface PageSnapshot {
   readonly text: string;
 }
 
+function asMarkdown(text: SpaceText): SpaceText {
+  text.session.writeWithStructure = writeWithStructure;
+  return text;
+}
+
 /** A page of Markdown. */
 export class PageHandle extends DocumentHandle<PageSnapshot> {
   readonly kind = 'page';
   /** Edit it directly, or bind an editor to it with `peerloom/codemirror`. */
-  readonly text: SpaceText = this.context.space.textOf(this.documentId);
+  readonly text: SpaceText = asMarkdown(this.context.space.textOf(this.documentId));
 
   /**
    * As the app shows it. Unlike `text`, it has moved rows and columns in their new positions, and every

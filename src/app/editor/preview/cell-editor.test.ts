@@ -7,7 +7,7 @@ import { PlainValues } from '../../testing/plain-values.ts';
 import { openSession } from '../../testing/session.ts';
 import { openEditor } from '../editor.ts';
 import { shownMarkdown } from '../../../space/pages/shown-markdown.ts';
-import { editTable } from '../../tables/editing.ts';
+import { editTable } from '../../../workspace/editing/tables.ts';
 import { beginThread } from '../../comments/comments.ts';
 import { replica } from '../../testing/plain-status.ts';
 import { preview } from './preview.ts';

@@ -11,6 +11,8 @@ import type { Device } from '../random-user/driver.ts';
 import { openInPage } from '../random-user/in-page.ts';
 import { indexOfWord, readPage } from './page.ts';
 import type { Command, Editor, OpenEngine, Spot } from './run-story.ts';
+import { diffText } from '../../../space/text-diff.ts';
+import { writeWithStructure } from '../../../workspace/editing/program-edits.ts';
 
 const keys: Partial<Record<Command, string>> = {
   enter: 'Enter',
@@ -26,6 +28,7 @@ const keys: Partial<Record<Command, string>> = {
 const menuEntries: Partial<Record<Command, string>> = {
   heading: 'subheading',
   bullet: 'list',
+  checklist: 'checklist',
   plain: 'text',
   addRow: 'addRowBelow',
   addColumn: 'addColumnRight',
@@ -39,6 +42,8 @@ function editorOn(device: Device & { readonly session: ContentSession }): Editor
     const at = indexOfWord(page.text(), word);
     return { start: at, end: at + word.length, 'line-end': lineAt(page.text(), at).to }[side];
   };
+  /** The number of moments in the page's history before the last deleted line. */
+  let beforeDeletion = 0;
   return {
     page() {
       const root = document.createElement('div');
@@ -57,10 +62,29 @@ function editorOn(device: Device & { readonly session: ContentSession }): Editor
       await device.press('Mod-k');
       await device.submitLink(address, '');
     },
+    rewrite(edit) {
+      const changes = diffText(page.text(), edit(page.text().split('\n')).join('\n'));
+      if (!writeWithStructure(page, changes))
+        page.transact(transaction =>
+          changes.forEach(({ from, to, insert }) => transaction.replace(from, to, insert)),
+        );
+    },
     async run(command) {
+      if (command === 'paste') return device.paste();
+      if (command === 'deleteLine') {
+        await page.history.read();
+        beforeDeletion = page.history.moments().length;
+      }
+      if (command === 'restore') {
+        await page.history.read();
+        if (!page.history.restore(beforeDeletion)) throw new Error('the version was not restored');
+        return;
+      }
       const line = lineAt(page.text(), (await device.snapshot()).from);
       const entry = command === 'heading' && line.text.startsWith('#') ? 'text' : menuEntries[command];
-      if (command === 'deleteLine') await device.select(line.from, Math.min(page.text().length, line.to + 1));
+      if (command === 'deleteLine' || command === 'cutLine')
+        await device.select(line.from, Math.min(page.text().length, line.to + 1));
+      if (command === 'cutLine') return void (await device.copy(true));
       if (entry === undefined) return device.press(keys[command] ?? 'Backspace');
       await device.press('Alt-F10');
       const index = (await device.actionIds('menu')).indexOf(entry);

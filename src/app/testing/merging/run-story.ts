@@ -1,6 +1,6 @@
 /** Runs a story on any engine, through its editor's own commands, and has the result judged. */
 import { Judge, Line } from './judge.ts';
-import { describePage, isItem, wordsOf, type Page, type PageLine } from './page.ts';
+import { describePage, indexOfWord, isItem, wordsOf, type Page, type PageLine } from './page.ts';
 import type { Step, Story } from './stories.ts';
 
 export interface Spot {
@@ -22,6 +22,10 @@ export type Command =
   | 'outdent'
   | 'tick'
   | 'moveUp'
+  | 'cutLine'
+  | 'paste'
+  | 'checklist'
+  | 'restore'
   | 'addRow'
   | 'addColumn'
   | 'deleteRow';
@@ -39,6 +43,8 @@ export interface Editor {
   type(text: string): Done;
   link(address: string): Done;
   run(command: Command): Done;
+  /** Replaces the page's Markdown, as a program does. An engine without Markdown lacks it, and gets the same edit by keys. */
+  rewrite?(edit: (lines: string[]) => string[]): Done;
 }
 
 /** The editors are partitioned until `merge`. */
@@ -56,11 +62,27 @@ const keyMs = 150;
 const pauseMs = 2500;
 
 /** The person's earlier steps may have changed the line, so that nobody would take this one there. */
-function applies({ name, word }: Step, line: PageLine, below: PageLine | undefined): boolean {
+function applies(
+  { name, word }: Step,
+  line: PageLine,
+  below: PageLine | undefined,
+  above: PageLine | undefined,
+): boolean {
   const isParent = line.depth > 0 && (below?.depth ?? 0) > line.depth;
+  const isBelowSibling =
+    isItem(line) &&
+    !isParent &&
+    above?.kind === line.kind &&
+    above.depth === line.depth &&
+    wordsOf(above).length > 0;
   const conditions: Partial<Record<Step['name'], boolean>> = {
     indent: isItem(line),
     moveUp: isItem(line),
+    cutAndPaste: isBelowSibling,
+    programMoveUp: isBelowSibling,
+    deleteAndRestore: !isParent,
+    deleteAndRestyle:
+      !isParent && below !== undefined && /^(?:p|ol|ul)$/.test(below.kind) && wordsOf(below).length > 0,
     newSubItem: isItem(line),
     outdent: isItem(line) && line.depth > 1,
     plain: isItem(line) && !isParent,
@@ -90,7 +112,8 @@ async function perform(engine: Engine, person: number, step: Step, judge: Judge)
   const drawn = before.find(line => wordsOf(line).includes(word));
   const line = judge.words.get(word)?.line;
   const below = drawn && before[before.indexOf(drawn) + 1];
-  if (!drawn || !line || !applies(step, drawn, below)) return;
+  const above = drawn && before[before.indexOf(drawn) - 1];
+  if (!drawn || !line || !applies(step, drawn, below, above)) return;
   const { row = 0, column = 0 } = drawn;
   const words = wordsOf(drawn);
   const caret = (side: Spot['side']): Done => editor.select({ word, side }, { word, side });
@@ -115,7 +138,55 @@ async function perform(engine: Engine, person: number, step: Step, judge: Judge)
       line,
     );
 
+  const isHere = (text: string): boolean => indexOfWord(text, word) >= 0;
+  const goTo = (other: PageLine | undefined): Done => {
+    const spot = { word: (other && wordsOf(other)[0]) ?? word, side: 'line-end' } as const;
+    return editor.select(spot, spot);
+  };
+
   switch (name) {
+    case 'cutAndPaste': {
+      // It goes behind the first item of its list, or back where it was.
+      const first = before
+        .slice(0, before.indexOf(drawn))
+        .findLast((one, n) => one.kind !== before[n - 1]?.kind || one.depth !== before[n - 1]?.depth);
+      await caret('end');
+      await editor.run('cutLine');
+      await goTo(first && wordsOf(first).length > 0 ? first : above);
+      await editor.run('enter');
+      return run('paste');
+    }
+    case 'deleteAndRestyle':
+      await caret('end');
+      noteDeleted(words, true);
+      await editor.run('deleteLine');
+      await goTo(below);
+      return run(drawn.kind === 'p' ? 'heading' : 'checklist');
+    case 'deleteAndRestore':
+      await caret('end');
+      await editor.run('deleteLine');
+      await engine.wait(pauseMs);
+      await editor.begin();
+      return run('restore');
+    case 'programAppend':
+      if (!editor.rewrite) return perform(engine, person, { ...step, name: 'append' }, judge);
+      judge.noteTyped(person, typed, line);
+      return editor.rewrite(lines => lines.map(text => (isHere(text) ? [text, ...typed].join(' ') : text)));
+    case 'programMoveUp':
+      if (!editor.rewrite) return perform(engine, person, { ...step, name: 'moveUp' }, judge);
+      await editor.rewrite(lines => {
+        const at = lines.findIndex(isHere);
+        return lines.toSpliced(at - 1, 2, ...lines.slice(at - 1, at + 1).reverse());
+      });
+      return judge.noteAction(person, before, editor.page(), false);
+    case 'programRow':
+      if (!editor.rewrite) return perform(engine, person, { ...step, name: 'addRow' }, judge);
+      judge.noteTyped(person, typed, newLine({ row: typed[0], column: 'Thing' }));
+      return editor.rewrite(lines =>
+        lines.flatMap(text =>
+          isHere(text) ? [text, text.replace(/\|[^|]+/g, '|  ').replace('|  ', `| ${typed.join()} `)] : text,
+        ),
+      );
     case 'bold':
     case 'italic':
     case 'link':

@@ -107,6 +107,12 @@ const actions = {
   outdent: [2, 'none', ({ isNested }) => isNested],
   tick: [5, 'none', ({ kind }) => kind === 'task'],
   moveUp: [2, 'none', one => isInList(one) && !one.isFirst && !one.isParent],
+  cutAndPaste: [2, 'none', one => isInList(one) && !one.isFirst && !one.isParent],
+  deleteAndRestyle: [1, 'none', ({ mayJoin, isNested }) => mayJoin && !isNested],
+  deleteAndRestore: [1, 'none', one => isText(one) && !one.isParent],
+  programAppend: [1, 'some', isText],
+  programMoveUp: [1, 'none', one => isInList(one) && !one.isFirst && !one.isParent],
+  programRow: [1, 'one', isRow],
   setCell: [4, 'one', isRow],
   addToCell: [2, 'some', isRow],
   addRow: [2, 'one', isRow],
@@ -204,7 +210,7 @@ function collision(seed: number, hasMove: boolean): Story {
         names.filter(name => actions[name][2](line)),
       ),
     }));
-    if (chosen.some(({ name }) => name === 'moveUp') !== hasMove) continue;
+    if (chosen.some(({ name }) => /moveUp|cutAndPaste/i.test(name)) !== hasMove) continue;
     const apart = chosen.map(({ line, name }) => [author.step(name, line)]);
     if (random.below(2) === 0) apart.reverse();
     const undoer = random.below(12);

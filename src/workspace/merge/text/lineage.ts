@@ -88,6 +88,19 @@ export class Lineage {
     return instance;
   }
 
+  /** The copies of each passage that `edit` has restored. Cells are left out: their labels identify them. */
+  restoredBy({ ops }: Edit): Instance[][] {
+    return ops.flatMap(op =>
+      op.type === 'insert' && op.text.length <= movedUnitsMax && !op.text.startsWith('|')
+        ? [
+            Array.from({ length: op.text.length }, (_, n) => this.of(idAt(op.id, n))).filter(
+              ({ source }) => source,
+            ),
+          ]
+        : [],
+    );
+  }
+
   #addRestore({ id, ranges }: RestoreOp, edit: Edit): void {
     let offset = -lengthOfRanges(ranges);
     if (-offset > 2 * movedUnitsMax) return;

@@ -25,7 +25,17 @@ import { lineStartsIn } from './own-lines.ts';
 import { editsIn, weavesOf, type Weave } from './read-weaves.ts';
 import { repairMarkup } from './repair-markup.ts';
 import { isRestored, isTypo, replacementsIn, type Replacement } from './replacements.ts';
-import { Repair, shownOf, split, splitCells, textOf, unreadable, type Char } from './weave.ts';
+import {
+  Repair,
+  isUndo,
+  roundsOf,
+  shownOf,
+  split,
+  splitCells,
+  textOf,
+  unreadable,
+  type Char,
+} from './weave.ts';
 import type { Batches } from '../../../replica/documents/text-ops.ts';
 import { undoneRivals } from './undone-rivals.ts';
 import { separateWords } from './whole-words.ts';
@@ -179,7 +189,8 @@ export function mergeTexts(
     .filter(([id]) => session.isInWorkspace(id))
     .map(([id, edits]) => {
       const text = replica.text(id);
-      const followed = hasMoves(text) ? followMoves(text, historyOf(id)) : [];
+      const followed =
+        hasMoves(text) || roundsOf(edits).flat().some(isUndo) ? followMoves(text, historyOf(id)) : [];
       const rewrite = unmoved(followed);
       const weaves = weavesOf(text, rewrite(edits), () => rewrite(historyOf(id)), replica);
       return { id, weaves, moves: followed.filter(one => positionsOf(one).length > 0) };

@@ -33,6 +33,8 @@ export interface Followed {
   readonly chars: readonly Instance[];
   /** The line breaks that the move wrote for it, and those that were carried here and have been carried on. */
   readonly breaks: readonly Instance[];
+  /** The marks of the empty item that the line was pasted over. */
+  readonly overwritten?: readonly Instance[];
 }
 
 /**
@@ -185,11 +187,13 @@ class Follower {
       one.deletedBy.some(other => other.replicaId !== edit.replicaId && isMeant(one, other)),
     );
     const emptied = [...surplus].filter(char => char.rank > 0 && (lostBreak || currentOf(char) !== char));
-    const breaks = [
-      ...this.#breaksOf(to).filter(({ insertedBy }) => insertedBy === edit),
-      ...chars.filter(char => this.#isCarriedOn(char)),
-    ];
-    return { surplus: [...surplus], carries, emptied, chars, breaks };
+    // Between a cut and its paste, Enter makes room for the line.
+    const cut = [...own][0]?.deletedBy.find(({ replicaId }) => replicaId === edit.replicaId);
+    const madeRoom = ({ insertedBy }: Instance): boolean =>
+      insertedBy?.replicaId === edit.replicaId && after(insertedBy)(cut ?? edit) && after(edit)(insertedBy);
+    const overwritten = this.#charsIn(to).filter(char => madeRoom(char) && char.deletedBy.includes(edit));
+    const breaks = [...this.#breaksOf(to).filter(madeRoom), ...chars.filter(char => this.#isCarriedOn(char))];
+    return { surplus: [...surplus], carries, emptied, chars, breaks, overwritten };
   }
 
   /** The repair for a copy that has lost to a later move of the same line. */
@@ -209,6 +213,43 @@ class Follower {
     const stranded = new Set(shownOf(chars).filter(char => !own.has(char) && !surplus.has(char)));
     const carries = this.#carriesOf(chars, own, stranded, to);
     return { surplus: [...surplus], carries, emptied: shownOf([...own]), chars, breaks: [] };
+  }
+
+  /**
+   * The repair for characters that `edit` has replaced by copies: the originals of a restore, or its copies if
+   * they have lost to another restore. What others did among them meanwhile is done in the copies that show.
+   */
+  replaced(own: ReadonlySet<Instance>, edit: Edit): Followed | undefined {
+    const [first] = own;
+    const last = [...own].at(-1);
+    if (!first || !last || shownOf([...own]).length > 0) return undefined;
+    const isUnseen = (other: Edit | undefined): boolean =>
+      other?.isAutomatic === false && (first.insertedBy === edit || areConcurrent(other, edit));
+    const carries: (Carry & { chars: Instance[] })[] = [];
+    let anchor = currentOf(first);
+    for (const char of this.#charsIn({
+      start: { id: first.id, assoc: 1 },
+      end: { id: last.id, assoc: -1 },
+    })) {
+      if (own.has(char)) anchor = currentOf(char);
+      else if (!char.isShown || char.source || !isUnseen(char.insertedBy) || this.#claimed.has(char))
+        continue;
+      else if (carries.at(-1)?.anchor === anchor) carries.at(-1)?.chars.push(char);
+      else carries.push({ chars: [char], anchor, side: 'behind' });
+    }
+    // Who deleted all of it made the same deletion that is being taken back.
+    const isCorrection = (deletion: Edit): boolean =>
+      isUnseen(deletion) &&
+      [first, last].some(end => end.deletedBy.every(one => one.replicaId !== deletion.replicaId));
+    const surplus = [...own]
+      .filter(char =>
+        char.deletedBy.some(
+          one => isCorrection(one) && !isMovedBy(char, one) && !after(currentOf(char).insertedBy)(one),
+        ),
+      )
+      .map(currentOf);
+    const isShown = [...own].some(char => currentOf(char).isShown);
+    return isShown ? { surplus: shownOf(surplus), carries, emptied: [], chars: [], breaks: [] } : undefined;
   }
 
   /** What others wrote at the start of the line before which the copy was inserted. The merge may put it before the copy. */
@@ -241,8 +282,12 @@ class Follower {
 /** `edits`: the recent history of the text. */
 export function followMoves(text: Text, edits: readonly Edit[]): Followed[] {
   const moves = edits.some(isUndo) || roundsOf(edits).length > 0 ? movesIn(text, edits) : [];
-  if (moves.length === 0) return [];
-  const follower = new Follower(text, new Lineage(text, edits, moves));
+  const restores = roundsOf(edits)
+    .flat()
+    .filter(edit => isUndo(edit) && !edit.isAutomatic && moves.every(move => move.edit !== edit));
+  if (moves.length + restores.length === 0) return [];
+  const lineage = new Lineage(text, edits, moves);
+  const follower = new Follower(text, lineage);
   const found: Followed[] = [];
   const families = new Set<unknown>();
   const add = (followed: Followed | undefined): void => {
@@ -256,5 +301,9 @@ export function followMoves(text: Text, edits: readonly Edit[]): Followed[] {
     for (const line of move.lines) add(follower.loser(line));
     add(follower.displaced(move));
   }
+  for (const edit of restores)
+    for (const copies of lineage.restoredBy(edit))
+      for (const own of [copies.flatMap(({ source }) => source ?? []), copies])
+        add(follower.replaced(new Set(own), edit));
   return found;
 }

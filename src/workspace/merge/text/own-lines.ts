@@ -4,8 +4,19 @@
  * (weave.ts). A prefix is the markup that begins a line.
  */
 import { isBlank, runsOf, type Roles } from '../markup/roles.ts';
-import { after, areConcurrent, isIn, shownOf, split, textOf, viewOf, type Char, type Edit } from './weave.ts';
-import { prefixOf } from '../../text/line-marks.ts';
+import {
+  after,
+  areConcurrent,
+  editsOf,
+  isIn,
+  shownOf,
+  split,
+  textOf,
+  viewOf,
+  type Char,
+  type Edit,
+} from './weave.ts';
+import { prefixOf, wholePrefix } from '../../text/line-marks.ts';
 
 /** A character of content, by its index in the weave: the lines' characters, deleted ones included. */
 interface Written {
@@ -142,6 +153,56 @@ export function lineStartsIn(chars: readonly Char[], roles: Roles): Map<Char, st
     end = (run.at(-1)?.at ?? 0) + 1;
   }
   return starts;
+}
+
+/**
+ * Words that were written into a line while someone deleted it get the prefix that their author saw. A prefix
+ * that the deleter then gave to the next line has landed before them, and goes to that line. This updates
+ * `starts`, and returns the prefixes to insert and to delete in lines that need no break.
+ */
+export function ownPrefixes(
+  chars: readonly Char[],
+  roles: Roles,
+  starts: Map<Char, string>,
+  leaving: ReadonlySet<number>,
+): { added: Map<Char, string>; dropped: Char[] } {
+  const added = new Map<Char, string>();
+  const dropped: Char[] = [];
+  const isWord = (char: Char): boolean => !isBlank(char) && !roles.has(char);
+  const isPrefix = (char: Char): boolean => roles.get(char)?.type === 'prefix';
+  const lines = runsOf(shownOf(chars), (last, next) => last.text !== '\n' && !starts.has(next));
+  for (const [n, line] of lines.entries()) {
+    const word = line.find(char => isWord(char) && !leaving.has(char.at));
+    const edit = word?.insertedBy;
+    if (!word || !edit || edit.isAutomatic || word.text === '|') continue;
+    const at = chars.indexOf(word);
+    const lead = chars.slice(
+      chars.findLastIndex((char, m) => m < at && char.text === '\n' && isIn(after(edit), char)) + 1,
+      at,
+    );
+    const seen = viewOf(lead, after(edit));
+    const deletion = seen.find(isWord)?.deletedBy.find(one => !one.isAutomatic && areConcurrent(one, edit));
+    if (deletion === undefined) continue;
+    const knowsBoth = (one: Edit | undefined): boolean => after(one)(edit) && after(one)(deletion);
+    const isLate = (char: Char): boolean =>
+      areConcurrent(char.insertedBy, deletion) || knowsBoth(char.insertedBy);
+    if (!line.filter(isWord).every(isLate)) continue;
+    const shown = line.slice(0, line.indexOf(word));
+    // Someone has seen the merged line, and has chosen its marks.
+    if (editsOf([...shown, ...lead].filter(isPrefix)).some(knowsBoth)) continue;
+    const own = prefixOf(textOf(seen));
+    const present = shown.filter(isPrefix);
+    const start = shown.find(char => !isPrefix(char)) ?? word;
+    const next = lines[n + 1]?.[0];
+    const foreign = present.filter(({ insertedBy }) => after(insertedBy)(deletion));
+    if (next && starts.has(next) && foreign.length > 0 && !starts.get(next)?.includes(textOf(foreign)))
+      starts.set(next, textOf(foreign));
+    if (line[0] && starts.has(line[0])) starts.set(line[0], '');
+    if (foreign.length === 0 && wholePrefix.test(textOf(present))) continue;
+    dropped.push(...present);
+    added.set(start, own);
+  }
+  return { added, dropped };
 }
 
 /** Line breaks that several devices put before the same text at once, as each does that repairs it. The first stays. */

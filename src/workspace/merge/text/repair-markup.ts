@@ -6,7 +6,7 @@
 import { changesTo, restoreMarkup } from '../markup/restore.ts';
 import { assign, runsOf, spanOf, textOf, unitsOf } from '../markup/roles.ts';
 import type { Roles, Span, Unit } from '../markup/roles.ts';
-import { repeatedBreaks } from './own-lines.ts';
+import { ownPrefixes, repeatedBreaks } from './own-lines.ts';
 import { after, areConcurrent, isIn, shownOf, type Char, type Repair } from './weave.ts';
 
 const editOf = (unit: Unit | undefined) => (unit as Partial<Char> | undefined)?.insertedBy;
@@ -67,7 +67,7 @@ function noteLostLinks(
 export function repairMarkup(
   chars: readonly Char[],
   roles: Roles,
-  starts: ReadonlyMap<Char, string>,
+  starts: Map<Char, string>,
   leaving: ReadonlySet<number>,
   repair: Repair,
 ): void {
@@ -79,15 +79,19 @@ export function repairMarkup(
     repair.inserted.delete(at);
     return units;
   };
-  const breakBefore = (char: Char): Unit[] => {
-    const prefix = starts.get(char);
-    return prefix === undefined
-      ? []
-      : [{ text: '\n' }, ...assign(roles, { type: 'prefix', units: unitsOf(prefix), isInert: false })];
-  };
+  const { added, dropped } = ownPrefixes(chars, roles, starts, leaving);
+  const breakBefore = (char: Char): Unit[] => [
+    ...unitsOf(starts.has(char) ? '\n' : ''),
+    ...assign(roles, {
+      type: 'prefix',
+      units: unitsOf(added.get(char) ?? starts.get(char) ?? ''),
+      isInert: false,
+    }),
+  ];
   const deleted = new Set([
     ...chars.filter(({ isShown, at }) => !isShown || leaving.has(at) || repair.deleted.has(at)),
     ...orphanedPrefixes(chars, roles),
+    ...dropped,
     ...repeatedBreaks(chars, roles),
   ]);
   const units = [

@@ -43,6 +43,8 @@ function rewritingsOf(followed: readonly Followed[]): Map<string, Rewriting> {
       isInserted: false,
       deleters: deletedBy.map(({ replicaId }) => replicaId),
     });
+  for (const { id } of followed.flatMap(({ overwritten = [] }) => overwritten))
+    rewritings.set(opKey(id), { target: undefined, isInserted: false, deleters: [] });
   return rewritings;
 }
 

@@ -1,12 +1,12 @@
 /** Moves beside other people's edits, in real editors on real replicas. All three devices repair at once. */
 import fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
-import { openPeerloom } from '../../testing/merging/peerloom.ts';
-import { runStory } from '../../testing/merging/run-story.ts';
-import { storyKinds } from '../../testing/merging/stories.ts';
-import type { Driver } from '../../testing/random-user/driver.ts';
-import { openInPage } from '../../testing/random-user/in-page.ts';
-import { takeTurns, type Turn } from '../../testing/random-user/turns.ts';
+import { openPeerloom } from '../../../app/testing/merging/peerloom.ts';
+import { runStory } from '../../../app/testing/merging/run-story.ts';
+import { storyKinds } from '../../../app/testing/merging/stories.ts';
+import type { Driver } from '../../../app/testing/random-user/driver.ts';
+import { openInPage } from '../../../app/testing/random-user/in-page.ts';
+import { takeTurns, type Turn } from '../../../app/testing/random-user/turns.ts';
 
 let driver: Driver | undefined;
 afterEach(() => driver?.close());
@@ -207,10 +207,60 @@ test.for<readonly [string, string, readonly Turn[], string]>([
   expect(await merged(turns, text)).toBe(result);
 });
 
+const cutThroughEnter: Keys = [
+  ['‸- [ ] Oars for 120\n‸', '{cut}'],
+  ['Nets‸', '\n{paste}'],
+];
+const lateWords: Keys = [['one‸', ' more']];
+const deleteOne = (marks = ''): Keys => [[`‸${marks}one\n‸`, '{Backspace}']];
+
+test.for<readonly [string, string, Keys, Keys, RegExp]>([
+  [
+    'a tick follows an item that is pasted into an empty one',
+    list,
+    cutThroughEnter,
+    edits.ticking[0],
+    /^- Nets\n- \[x\] Oars for 120\n+- Rope/,
+  ],
+  [
+    'words in a deleted line do not take the next line’s new marks',
+    'one\ntwo',
+    [...deleteOne(), ['‸two', '## ']],
+    lateWords,
+    /^ more\n## two$/,
+  ],
+  [
+    'words in a deleted item stay an item',
+    '- top\n- one\n- two',
+    deleteOne('- '),
+    lateWords,
+    /^- top\n- +more\n- two$/,
+  ],
+  [
+    'words in a deleted heading stay a heading',
+    '## one\ntwo',
+    deleteOne('## '),
+    lateWords,
+    /^## +more\ntwo$/,
+  ],
+  [
+    'edits follow text that is deleted and restored',
+    'a one for 120 days\ntwo',
+    [['‸a one for 120 days\n‸', '{Backspace}{Mod-z}']],
+    [...lateWords, ['1‸2‸0', '5']],
+    /^a one more for 150 days\ntwo$/,
+  ],
+])('[MERGE10] %s', { tags: 'rest' }, async ([, text, first, second, result]) => {
+  for (const one of [0, 1])
+    expect(await merged([...by(one, first), ...by(1 - one, second)], text)).toMatch(result);
+});
+
 test('the checker of `bench -- merging` passes a correct merge, and finds a duplicated line', async () => {
   await driver?.close();
   driver = undefined;
-  const story = storyKinds.moves(1);
+  const story = Array.from({ length: 20 }, (_, n) => storyKinds.moves(n + 1)).find(({ apart }) =>
+    apart.some(([step]) => step?.name === 'moveUp'),
+  )!;
   const [[move] = []] = story.apart.filter(([step]) => step?.name === 'moveUp');
   const twice = { ...story, apart: [[move!], [move!]], afterwards: [] };
   const doubling: typeof openPeerloom = async (people, text) => {

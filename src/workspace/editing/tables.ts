@@ -9,16 +9,14 @@ import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { LabelWriter, clearMoves, labelsOf, type Axis, type Move } from '../../space/tables/labels.ts';
 import type { TableOrder } from '../../space/tables/order.ts';
 import { isDelimiterRow, pipesIn, tableLines } from '../../space/tables/syntax.ts';
-import { LabelledTables } from '../../workspace/merge/tables/labelled-tables.ts';
-import {
-  labelGone,
-  labelTables,
-  maskOf,
-  removedPipes,
-  tableMargin,
-} from '../../workspace/merge/tables/labelling.ts';
-import { fixesFor } from '../../workspace/merge/tables/tidy.ts';
-import { marksOf } from '../../workspace/text/line-marks.ts';
+import { LabelledTables } from '../merge/tables/labelled-tables.ts';
+import { labelGone, labelTables, maskOf, removedPipes, tableMargin } from '../merge/tables/labelling.ts';
+import { fixesFor } from '../merge/tables/tidy.ts';
+import { marksOf } from '../text/line-marks.ts';
+import { changesOf, type ComparedStretch } from '../../crdt/text/versions.ts';
+import { diffText } from '../../space/text-diff.ts';
+import { recordRestores } from '../merge/tables/duplicates.ts';
+import { cellByCell } from '../merge/tables/undo.ts';
 
 /** Where a command wants a row or column drawn. Both are given by the position of their first pipe. */
 export interface Placement {
@@ -31,7 +29,7 @@ export interface Placement {
 }
 
 /** Changes in text order, at the positions of the text before all of them. */
-function inOldText(changes: readonly TextChange[]): TextChange[] {
+export function inOldText(changes: readonly TextChange[]): TextChange[] {
   let shift = 0;
   return changes.map(({ from, to, insert }) => {
     const change = { from: from - shift, to: to - shift, insert };
@@ -116,8 +114,13 @@ export function editTable(
 
 /**
  * Any other edit. If it leaves a table out of shape, its author meant that, and no automatic repair follows.
+ * `complete` makes the rest of the same edit.
  */
-export function editMarkdown(transaction: TextTransaction, changes: readonly TextChange[]): void {
+export function editMarkdown(
+  transaction: TextTransaction,
+  changes: readonly TextChange[],
+  complete?: () => void,
+): void {
   const { text } = transaction;
   labelTables(
     transaction,
@@ -129,6 +132,7 @@ export function editMarkdown(transaction: TextTransaction, changes: readonly Tex
     );
   const before = untidy(new LabelledTables(text));
   applyChanges(transaction, changes);
+  complete?.();
   const after = new LabelledTables(text);
   for (const table of untidy(after)) {
     const [pipe] = after.shown(table);
@@ -143,13 +147,26 @@ export function editMarkdown(transaction: TextTransaction, changes: readonly Tex
   );
 }
 
-/** Makes a page what it was: its text by `changes`, and its tables' order. */
+/**
+ * Makes a page what it was. `compared`: its present text with that version. Deleted characters are restored,
+ * and not typed again, so concurrent edits follow them and a second restore leaves no second copy.
+ */
 export function restoreVersion(
   transaction: TextTransaction,
-  changes: readonly TextChange[],
+  compared: readonly ComparedStretch[],
   orders: readonly TableOrder[],
 ): void {
-  editMarkdown(transaction, changes);
+  const { text } = transaction;
+  const deleted = compared.flatMap(({ id, text: part, shownIn: [isShown] }) =>
+    isShown ? [] : { id, text: part },
+  );
+  const wanted = compared.flatMap(({ text: part, shownIn: [, wasShown] }) => (wasShown ? part : [])).join('');
+  editMarkdown(transaction, changesOf(compared.filter(({ shownIn: [isShown] }) => isShown)), () => {
+    transaction.bringBack(cellByCell(text, deleted));
+    recordRestores(transaction);
+    // A character comes back beside its last copy, which a repair may have put elsewhere.
+    applyChanges(transaction, diffText(text.toString(), wanted));
+  });
   clearMoves(transaction);
   labelTables(
     transaction,

@@ -1,28 +1,21 @@
 /** What a merge hides is found in the log of two real replicas, and reaches Review on both. */
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
-import {
-  addCard,
-  addColumn,
-  boardTree,
-  changeTags,
-  moveCard,
-  readBoard,
-} from '../../workspace/model/board.ts';
-import { items } from '../documents/board/items.ts';
-import { addDocument, removeDocument } from '../../workspace/model/catalogue.ts';
-import { editingOf } from '../documents/editing.ts';
-import { Note } from '../../workspace/model/notes.ts';
-import { items as pollItems } from '../documents/poll/items.ts';
-import { addAnswer, readPoll, vote } from '../../workspace/model/poll.ts';
-import { setValue } from '../../workspace/model/edits.ts';
-import { addToReview, closeEntry, type ReviewEntry, type Target } from '../../workspace/model/review.ts';
-import { storedTitle } from '../../workspace/model/stored-title.ts';
-import { selfOf } from '../people/directory.ts';
-import type { ContentSession } from '../session/space-session.ts';
-import { twoDevices } from '../testing/two-devices.ts';
-import { untypedKeyOf } from '../../workspace/merge/losses.ts';
-import { entriesFor } from './own-entries.ts';
+import { addCard, addColumn, boardTree, changeTags, moveCard, readBoard } from '../model/board.ts';
+import { items } from '../../app/documents/board/items.ts';
+import { addDocument, removeDocument } from '../model/catalogue.ts';
+import { editingOf } from '../../app/documents/editing.ts';
+import { Note } from '../model/notes.ts';
+import { items as pollItems } from '../../app/documents/poll/items.ts';
+import { addAnswer, readPoll, vote } from '../model/poll.ts';
+import { setValue } from '../model/edits.ts';
+import { addToReview, closeEntry, type ReviewEntry, type Target } from '../model/review.ts';
+import { storedTitle } from '../model/stored-title.ts';
+import { selfOf } from '../../app/people/directory.ts';
+import type { ContentSession } from '../../app/session/space-session.ts';
+import { twoDevices } from '../../app/testing/two-devices.ts';
+import { untypedKeyOf } from './losses.ts';
+import { entriesFor } from '../../app/merge/own-entries.ts';
 
 const documentId = 'b0'.repeat(16) as DocumentId;
 

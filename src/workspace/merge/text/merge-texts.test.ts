@@ -11,21 +11,21 @@ import { gfmTaskListItem, gfmTaskListItemHtml } from 'micromark-extension-gfm-ta
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../../base/ids.ts';
 import { sequentialChanges } from '../../../space/codemirror/text-changes.ts';
-import { readReview } from '../../../workspace/model/review.ts';
-import { emphasize } from '../../editor/emphasis.ts';
-import { lineMarks, setLineStyle, type LineStyle } from '../../editor/line-styles.ts';
-import { linkTo } from '../../editor/link-edits.ts';
-import { language } from '../../editor/markdown.ts';
-import { writeStructure } from '../../editor/table-binding.ts';
-import { cellIn, tableIn, textsIn } from '../../editor/table-cells.ts';
-import * as tables from '../../editor/table-edits.ts';
-import { taskKeys } from '../../editor/tasks.ts';
-import type { PageSession } from '../../session/document-session.ts';
-import { joinDisplaced } from '../../../workspace/merge/tables/displaced-text.ts';
-import { revertEdit } from '../../../workspace/merge/tables/undo.ts';
-import { twoDevices } from '../../testing/two-devices.ts';
-import { openConflicts, resolveConflict } from '../../../workspace/merge/conflicts.ts';
-import { enter } from '../../editor/block-keys.ts';
+import { readReview } from '../../model/review.ts';
+import { emphasize } from '../../../app/editor/emphasis.ts';
+import { lineMarks, setLineStyle, type LineStyle } from '../../../app/editor/line-styles.ts';
+import { linkTo } from '../../../app/editor/link-edits.ts';
+import { language } from '../../../app/editor/markdown.ts';
+import { writeStructure } from '../../../app/editor/table-binding.ts';
+import { cellIn, tableIn, textsIn } from '../../../app/editor/table-cells.ts';
+import * as tables from '../../../app/editor/table-edits.ts';
+import { taskKeys } from '../../../app/editor/tasks.ts';
+import type { PageSession } from '../../../app/session/document-session.ts';
+import { joinDisplaced } from '../tables/displaced-text.ts';
+import { revertEdit } from '../tables/undo.ts';
+import { twoDevices } from '../../../app/testing/two-devices.ts';
+import { openConflicts, resolveConflict } from '../conflicts.ts';
+import { enter } from '../../../app/editor/block-keys.ts';
 
 interface Action {
   readonly name: string;

@@ -5,23 +5,23 @@
 import { EditorState } from '@codemirror/state';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { TextOp } from '../../crdt/text/messages.ts';
-import { decodeTextState, encodeTextState } from '../../crdt/text/state-codec.ts';
-import { Text } from '../../crdt/text/text.ts';
-import { TextTransaction } from '../../crdt/undo/text-transaction.ts';
-import { TextUndo } from '../../crdt/undo/text-undo.ts';
-import { changesBetween } from '../../replica/documents/changes-between.ts';
-import { sequentialChanges } from '../../space/codemirror/text-changes.ts';
-import { ordered, tableOrders } from '../../space/tables/order.ts';
-import { tablesIn, textsIn } from '../../space/tables/syntax.ts';
-import { isBlankRow, tableIn, textOfCell } from '../editor/table-cells.ts';
-import * as edits from '../editor/table-edits.ts';
-import { stamp } from '../testing/plain-page.ts';
-import { replica } from '../testing/plain-status.ts';
-import { editMarkdown, editTable } from './editing.ts';
-import { LabelledTables } from '../../workspace/merge/tables/labelled-tables.ts';
-import { tidyText } from '../../workspace/merge/tables/tidy.ts';
-import { revertEdit } from '../../workspace/merge/tables/undo.ts';
+import type { TextOp } from '../../../crdt/text/messages.ts';
+import { decodeTextState, encodeTextState } from '../../../crdt/text/state-codec.ts';
+import { Text } from '../../../crdt/text/text.ts';
+import { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
+import { TextUndo } from '../../../crdt/undo/text-undo.ts';
+import { changesBetween } from '../../../replica/documents/changes-between.ts';
+import { sequentialChanges } from '../../../space/codemirror/text-changes.ts';
+import { ordered, tableOrders } from '../../../space/tables/order.ts';
+import { tablesIn, textsIn } from '../../../space/tables/syntax.ts';
+import { isBlankRow, tableIn, textOfCell } from '../../../app/editor/table-cells.ts';
+import * as edits from '../../../app/editor/table-edits.ts';
+import { stamp } from '../../../app/testing/plain-page.ts';
+import { replica } from '../../../app/testing/plain-status.ts';
+import { editMarkdown, editTable } from '../../editing/tables.ts';
+import { LabelledTables } from './labelled-tables.ts';
+import { tidyText } from './tidy.ts';
+import { revertEdit } from './undo.ts';
 
 const commands = {
   rowAbove: edits.addRow(0),

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { Line, page } from '../../../replica/line.testing.ts';
 import { heldBatches } from '../../../replica/log/concurrent-batches.ts';
-import { editsIn, weavesOf } from '../../../workspace/merge/text/read-weaves.ts';
+import { editsIn, weavesOf } from './read-weaves.ts';
 
 test('after a long page was cleared, a merge looks only at what was written since', () => {
   const line = new Line(5);

@@ -3,10 +3,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../base/random.ts';
 import { page as pageId } from '../../../replica/line.testing.ts';
-import type { PageSession } from '../../session/document-session.ts';
-import { Mesh } from '../../testing/random-user/mesh.ts';
-import { deviceOn } from '../../testing/two-devices.ts';
-import { openConflicts } from '../../../workspace/merge/conflicts.ts';
+import type { PageSession } from '../../../app/session/document-session.ts';
+import { Mesh } from '../../../app/testing/random-user/mesh.ts';
+import { deviceOn } from '../../../app/testing/two-devices.ts';
+import { openConflicts } from '../conflicts.ts';
 
 /** Among three, Ana is 200 ms from Bo and 300 ms from Cleo. Those two are 400 ms apart. */
 async function connectedDevices(count: number, start: string) {

@@ -1,6 +1,6 @@
 /** Programs repair what concurrent edits have damaged, as the app does. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { options } from '../space/erasure/spaces.testing.ts';
+import { eraseAndSync, options, secret } from '../space/erasure/spaces.testing.ts';
 import type { Space } from '../space/space.ts';
 import type { SpaceText } from '../space/space-text.ts';
 import { TestNetwork } from '../space/testing.ts';
@@ -74,5 +74,46 @@ test(
     await vi.waitFor(() => expect(first.toMarkdown()).toContain('- [x] Book'), soon);
     expect(new Set(tick.mock.contexts).size).toBe(1);
     await expect(openWorkspace(ana, { repair: 'no' } as never)).rejects.toThrow('true or false as repair');
+  },
+);
+
+test.for([
+  ['99', '150', '180'],
+  ['120', '150', '180'],
+] as const)(
+  '[ERASE6] %s, changed to %s and %s across an erasure, shows both numbers',
+  { tags: 'rest' },
+  async ([old, hers, his]) => {
+    const { network, ana, bo, first, second } = await twoPrograms([true, true]);
+    first.text.set(secret);
+    first.text.set(`Price: ${old} euros`);
+    await network.sync(ana, bo);
+    network.partition(['Bo']);
+    first.text.set(`Price: ${hers} euros`);
+    second.text.set(`Price: ${his} euros`);
+    await bo.token();
+    await eraseAndSync(network, ana, bo);
+    await vi.waitFor(() => expect(first.toMarkdown()).toBe(`Price: ${hers} ${his} euros`), soon);
+  },
+);
+
+test(
+  'a program’s row stays under its headings, and its moved line takes a tick along',
+  { tags: 'rest' },
+  async () => {
+    const { network, ana, bo, first, second } = await twoPrograms([true, true]);
+    const head = '| Name | Owes | Paid |\n| --- | --- | --- |\n| Kim | 0 | 0 |\n';
+    first.text.set(`- [ ] Nets\n- [ ] Rope\n- [ ] Oars\n\n${head}`);
+    await network.sync(ana, bo);
+    network.partition(['Ana'], ['Bo']);
+    const narrow = '| Name | Paid |\n| --- | --- |\n| Kim | 0 |\n';
+    first.text.set(`- [ ] Oars\n- [ ] Nets\n- [ ] Rope\n\n${narrow}`);
+    second.text.set(`- [ ] Nets\n- [ ] Rope\n- [x] Oars\n\n${head}| Pia | 40 | 5 |\n`);
+    network.heal();
+    await network.sync(ana, bo);
+    await vi.waitFor(
+      () => expect(first.toMarkdown()).toBe(`- [x] Oars\n- [ ] Nets\n- [ ] Rope\n\n${narrow}| Pia | 5 |\n`),
+      soon,
+    );
   },
 );

@@ -14,7 +14,7 @@ import { markOverwritten } from '../../space/pages/conflicts.ts';
 import { cellKey, labelsOf, pipesOf, positionOfCharacter } from '../../space/tables/labels.ts';
 import { tableOrders, type TableOrder } from '../../space/tables/order.ts';
 import type { PageSession } from '../session/document-session.ts';
-import { editMarkdown, editTable, mayTouchTable, renumbersList } from '../../workspace/editing/tables.ts';
+import { editMarkdown, editTable, mayTouchTable, changesMarks } from '../../workspace/editing/tables.ts';
 import { revertEdit } from '../../workspace/merge/tables/undo.ts';
 import { caretCell, cellAt, ordersField, setOrders } from './preview/tables.ts';
 import { overwrittenBy } from './shown.ts';
@@ -40,7 +40,7 @@ export function writeStructure(page: PageSession, transaction: Transaction): boo
     command !== undefined ||
     isMove ||
     ['input.paste', 'input.replace'].some(event => transaction.isUserEvent(event));
-  const isStructural = mayTouchTable(page.crdt(), changes) || renumbersList(page.crdt(), changes);
+  const isStructural = mayTouchTable(page.crdt(), changes) || changesMarks(page.crdt(), changes);
   if (isOrdinary && !transaction.isUserEvent('input.replace') && !isStructural) return false;
   page.transact(edit => {
     if (isApart) edit.closeGroup();

@@ -102,8 +102,12 @@ export class Conversion {
     // An old batch may have been written on top of a base.
     const everything = this.#newDocuments();
     const renamed = yield* applied(everything, digest?.changes ?? []);
+    const batchOf = new Map<Change, Batch>();
     for (const batch of delivered)
-      for (const change of yield* this.#replay([batch], everything)) if (isOld(batch)) renamed.push(change);
+      for (const change of yield* this.#replay([batch], everything)) {
+        if (isOld(batch)) renamed.push(change);
+        batchOf.set(change, batch);
+      }
     const old =
       digest === undefined && ignoresForks(current, renamed, ends)
         ? delivered.filter(isOld).flatMap(batch => [...changesIn(batch, merged)])
@@ -143,7 +147,7 @@ export class Conversion {
     const left = redo(before, merged, [...clashing].filter(isOwn));
     offerHidden(sides, [...lacking.filter(isOwn), ...left]);
     const listed = merged.document(catalogueId).map('documents').keys();
-    const theirs = this.#newDocuments();
+    const [mine, theirs] = [this.#newDocuments(), this.#newDocuments()];
     for (const [id, own] of byDocument(lacking.filter(change => change.type === 'text' && isOwn(change)))) {
       // A note's id begins like its board's.
       const isPage =
@@ -151,7 +155,17 @@ export class Conversion {
       const known = changes.current.get(id);
       if (!isPage || known === undefined) continue;
       yield* applied(theirs, known);
-      separateVersions({ ...sides, theirs }, id, own);
+      // The old log may also have the others' edits, which arrived after these were made.
+      const past = pastOf(
+        own.flatMap(change => batchOf.get(change) ?? []),
+        delivered,
+      );
+      const wasSeen = (change: Change): boolean => {
+        const batch = batchOf.get(change);
+        return batch === undefined || past.has(batch.id);
+      };
+      yield* applied(mine, changes.old.get(id)?.filter(wasSeen) ?? []);
+      separateVersions({ mine, theirs, merged, catalogueId }, id, own);
     }
     // Review offers the values of nodes, and the titles in the catalogue.
     const unoffered = left.filter(({ carried }) => carried.documentId !== catalogueId).map(withoutTrees);
@@ -228,6 +242,14 @@ function* applied(documents: Documents, changes: readonly Change[]): Generator<v
     yield;
   }
   return accepted;
+}
+
+/** The ids of `tips`, and of all that they depend on. `delivered` is in causal order. */
+function pastOf(tips: readonly Batch[], delivered: readonly Batch[]): ReadonlySet<string> {
+  const past = new Set(tips.map(({ id }) => id));
+  for (const { id, previous, dependencies } of delivered.toReversed())
+    if (past.has(id)) for (const earlier of dependencies.concat(previous ?? [])) past.add(earlier);
+  return past;
 }
 
 function withoutTrees(change: Change): Change {

@@ -37,8 +37,8 @@ function wordsWith(text: Text, ids: readonly OpId[]): Word[] {
 }
 
 interface Sides {
-  /** What the old log shows. */
-  readonly before: Documents;
+  /** What this device saw at its last edit of the text. */
+  readonly mine: Documents;
   /** The new generation without what is carried. */
   readonly theirs: Documents;
   /** Both together. It is edited. */
@@ -48,7 +48,7 @@ interface Sides {
 
 /** Leaves both versions in the text, and points to them in Review. `own`: this device's carried changes of the text. */
 export function separateVersions(
-  { before, theirs, merged, catalogueId }: Sides,
+  { mine, theirs, merged, catalogueId }: Sides,
   documentId: DocumentId,
   own: readonly Change[],
 ): void {
@@ -62,9 +62,9 @@ export function separateVersions(
     const ids = idsIn(text, from, from + word.length);
     const versionsOf = (side: Documents): string[] =>
       wordsWith(side.text(documentId), ids).map(one => one.text);
-    const [mine, others] = [versionsOf(before), versionsOf(theirs)];
-    if (word.length >= wordUnitsMax || mine.includes(word) || others.includes(word)) continue;
-    const versions = [...new Set([...others, ...mine])];
+    const [ours, others] = [versionsOf(mine), versionsOf(theirs)];
+    if (word.length >= wordUnitsMax || ours.includes(word) || others.includes(word)) continue;
+    const versions = [...new Set([...others, ...ours])];
     merged.edit(documentId, [{ from, to: from + word.length, insert: versions.join(' ') }], 0);
     const { id } = text.relativePosition(from, 1);
     if (versions.length > 1 && id !== null)

@@ -6,14 +6,15 @@ import type { TextChange } from '../../crdt/text/messages.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { commonSubsequence } from '../../space/common-subsequence.ts';
 import type { TextSession } from '../../space/document-sessions.ts';
-import { recordMove } from '../../space/pages/moves.ts';
+import { movedUnitsMax, recordMove } from '../../space/pages/moves.ts';
 import { pipesIn, tablesIn, textsIn, type TableLine } from '../../space/tables/syntax.ts';
 import { diffText } from '../../space/text-diff.ts';
 import { isRow } from '../merge/markup/layout.ts';
 import { labelTables } from '../merge/tables/labelling.ts';
 import { marksOf } from '../text/line-marks.ts';
 import { linesIn, paired, type KnownLine } from './moved-lines.ts';
-import { editMarkdown, editTable, inOldText, mayTouchTable } from './tables.ts';
+import { changesMarks, editMarkdown, editTable, inOldText, mayTouchTable } from './tables.ts';
+import type { TextSpan } from '../../space/codemirror/composition.ts';
 
 const headingsOf = ([head]: readonly TableLine[]): string[] => textsIn(head?.text ?? '');
 
@@ -73,31 +74,72 @@ function editColumns(transaction: TextTransaction, wanted: string): boolean {
   return isEdited;
 }
 
-function editLines(transaction: TextTransaction, changes: readonly TextChange[]): void {
+/** The lines of text, without table rows. */
+function textLinesOf(markdown: string): (TextSpan & { readonly text: string; readonly content: string })[] {
+  return [...markdown.matchAll(/[^\n]+/g)]
+    .map(({ index: from, 0: text }) => ({
+      from,
+      to: from + text.length,
+      text,
+      content: marksOf(text).content,
+    }))
+    .filter(({ text, content }) => /[\p{L}\p{N}]/u.test(content) && !isRow(text));
+}
+
+/** Moves the lines that `wanted` has in another order, which a difference of words would mix with their neighbours. */
+function moveLines(transaction: TextTransaction, wanted: string): boolean {
   const { text } = transaction;
-  const wholeLinesIn = (from: number, to: number): KnownLine[] =>
-    linesIn(text, { from, to }).filter(({ extent, text: line }) => extent.end.assoc === 1 && !isRow(line));
-  const contentOf = (line: KnownLine): string => marksOf(line.text).content;
-  const old = inOldText(changes);
-  const deleted = new Map(
-    old
-      .flatMap(({ from, to }) => wholeLinesIn(from, to))
-      .filter(({ extent }) => extent.start.assoc === -1)
-      .map(line => [contentOf(line), line]),
+  const old = textLinesOf(text.toString());
+  const next = textLinesOf(wanted);
+  const pairs = commonSubsequence(
+    old.map(({ content }) => content),
+    next.map(({ content }) => content),
   );
-  const hasRows = changes.some(({ insert }) => insert.includes('|'));
-  if (hasRows) labelTables(transaction, old);
+  const staying = new Map(pairs.map(([i, j]) => [j, old[i]]));
+  const stays = new Set(staying.values());
+  const leaving = new Map(old.filter(line => !stays.has(line)).map(line => [line.content, line]));
+  const edits: (TextChange & { readonly source?: KnownLine | undefined })[] = [];
+  let above: TextSpan | undefined;
+  for (const [j, line] of next.entries()) {
+    above = staying.get(j) ?? above;
+    const source = staying.has(j) ? undefined : leaving.get(line.content);
+    if (source === undefined) continue;
+    leaving.delete(line.content);
+    // As in the editor, a line goes with the break after it, and arrives at the start of a line.
+    const below = wanted.charAt(line.to + 1) === '\n' ? undefined : staying.get(j + 1);
+    const at = below?.from ?? (above ? Math.min(above.to + 1, text.length) : 0);
+    const insert = above?.to === at ? `\n${line.text}` : `${line.text}\n`;
+    edits.push({ from: at, to: at, insert, source: linesIn(text, source)[0] });
+    edits.push({ from: source.from, to: Math.min(source.to + 1, text.length), insert: '' });
+  }
+  let shift = 0;
+  const changes = edits
+    .sort((a, b) => a.from - b.from || a.to - b.to)
+    .map(edit => {
+      const change = { ...edit, from: edit.from + shift, to: edit.to + shift };
+      shift += edit.insert.length - (edit.to - edit.from);
+      return change;
+    });
+  if (changes.length === 0) return false;
   editMarkdown(transaction, changes);
-  const inserted = changes.map(({ from, insert }) => ({ from, to: from + insert.length }));
-  if (hasRows) labelTables(transaction, inserted);
-  const copies = deleted.size === 0 ? [] : inserted.flatMap(({ from, to }) => wholeLinesIn(from, to));
-  const moved = copies.flatMap(copy => {
-    const line = copy.extent.start.assoc === -1 ? deleted.get(contentOf(copy)) : undefined;
-    if (line === undefined) return [];
-    deleted.delete(contentOf(copy));
-    return paired(line, copy);
-  });
-  recordMove(transaction, moved);
+  const moved = changes.flatMap(({ from, insert, source }) =>
+    linesIn(text, { from, to: from + insert.length }).flatMap(copy => (source ? paired(source, copy) : [])),
+  );
+  if (moved.reduce((units, { chars }) => units + chars.length, 0) <= movedUnitsMax)
+    recordMove(transaction, moved);
+  return true;
+}
+
+/** New rows get their labels at once, so that they follow a concurrent change of the columns. */
+function editRows(transaction: TextTransaction, changes: readonly TextChange[]): void {
+  const rows = changes.filter(({ insert }) => insert.includes('|'));
+  if (rows.length > 0) labelTables(transaction, inOldText(changes));
+  editMarkdown(transaction, changes);
+  if (rows.length > 0)
+    labelTables(
+      transaction,
+      rows.map(({ from, insert }) => ({ from, to: from + insert.length })),
+    );
 }
 
 /** False if the changes have nothing to record, and were not written. */
@@ -106,11 +148,15 @@ export function writeWithStructure(
   changes: readonly TextChange[],
 ): boolean {
   const text = page.crdt();
-  const mayMove = changes.length > 1 && changes.some(({ insert }) => insert.includes('\n'));
-  if (!mayMove && !mayTouchTable(text, changes)) return false;
+  const mayMove = changes.length > 1 && changes.some(({ insert }) => insert !== '');
+  if (!mayMove && !mayTouchTable(text, changes) && !changesMarks(text, changes)) return false;
   page.transact(transaction => {
     const wanted = applied(text.toString(), changes);
-    editLines(transaction, editColumns(transaction, wanted) ? diffText(text.toString(), wanted) : changes);
+    const isRearranged = [
+      editColumns(transaction, wanted),
+      mayMove && moveLines(transaction, wanted),
+    ].includes(true);
+    editRows(transaction, isRearranged ? diffText(text.toString(), wanted) : changes);
   });
   return true;
 }

@@ -12,7 +12,7 @@ import { isDelimiterRow, pipesIn, tableLines } from '../../space/tables/syntax.t
 import { LabelledTables } from '../merge/tables/labelled-tables.ts';
 import { labelGone, labelTables, maskOf, removedPipes, tableMargin } from '../merge/tables/labelling.ts';
 import { fixesFor } from '../merge/tables/tidy.ts';
-import { marksOf } from '../text/line-marks.ts';
+import { marksOf, prefixOf } from '../text/line-marks.ts';
 import { changesOf, type ComparedStretch } from '../../crdt/text/versions.ts';
 import { diffText } from '../../space/text-diff.ts';
 import { recordRestores } from '../merge/tables/duplicates.ts';
@@ -55,8 +55,25 @@ const renumbersBehindDeletion = (text: Text, { from, to, insert }: TextChange): 
   text.slice(from, to).includes('\n') &&
   marksOf(insert + text.slice(to, to + 2)).sign !== '';
 
-export const renumbersList = (text: Text, changes: readonly TextChange[]): boolean =>
-  inOldText(changes).some(change => renumbersBehindDeletion(text, change));
+const marksUnitsMax = 40;
+
+/**
+ * New marks at the start of a line. They are anchored to that line, behind the tombstones of any line that was
+ * deleted above it: what others write into that one meanwhile must not come between.
+ */
+function marksLine(text: Text, { from, to, insert }: TextChange): boolean {
+  if (
+    insert === '' ||
+    (from > 0 && text.slice(from - 1, from) !== '\n') ||
+    text.slice(from, to).includes('\n')
+  )
+    return false;
+  const [rest = ''] = text.slice(to, to + marksUnitsMax).split('\n');
+  return rest !== '' && insert.length <= prefixOf(insert + rest).length;
+}
+
+export const changesMarks = (text: Text, changes: readonly TextChange[]): boolean =>
+  inOldText(changes).some(change => renumbersBehindDeletion(text, change) || marksLine(text, change));
 
 /** Labels the tables that the changes touch, records which cells they delete, and applies them. */
 function applyChanges(transaction: TextTransaction, changes: readonly TextChange[]): LabelledTables {
@@ -75,6 +92,10 @@ function applyChanges(transaction: TextTransaction, changes: readonly TextChange
     else if (renumbersBehindDeletion(text, { from, to, insert })) {
       transaction.replace(from, to);
       transaction.insertBefore(from, insert);
+    } else if (marksLine(text, { from, to, insert })) {
+      const next = transaction.idAt(from);
+      transaction.replace(from, to);
+      transaction.insertBefore(from, insert, next);
     } else transaction.replace(from, to, insert);
   }
   return before;

@@ -20,6 +20,8 @@ export class Line {
   readonly written: Partial<Traits>[] = [];
   readonly joined = new Set<Line>();
   readonly deleters = new Set<number>();
+  /** Who has deleted it and put it back in two steps, so that one undo deletes it again. */
+  readonly restorers = new Set<number>();
   splits = 0;
 
   constructor(first: Traits, parent?: Line) {
@@ -97,6 +99,7 @@ export class Judge {
       if (word === undefined) this.#hasFragments ||= now === undefined;
       else if (now === undefined) {
         if (isUndo && word.author === person) word.deleters.add(person);
+        if (isUndo && word.line.restorers.has(person)) word.line.deleters.add(person);
       } else {
         const { line } = word;
         // An undo may only give a line a trait again if someone has touched the line.

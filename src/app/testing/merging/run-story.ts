@@ -151,6 +151,7 @@ async function perform(engine: Engine, person: number, step: Step, judge: Judge)
         .slice(0, before.indexOf(drawn))
         .findLast((one, n) => one.kind !== before[n - 1]?.kind || one.depth !== before[n - 1]?.depth);
       await caret('end');
+      line.restorers.add(person);
       await editor.run('cutLine');
       await goTo(first && wordsOf(first).length > 0 ? first : above);
       await editor.run('enter');
@@ -167,6 +168,7 @@ async function perform(engine: Engine, person: number, step: Step, judge: Judge)
       await editor.run('deleteLine');
       await engine.wait(pauseMs);
       await editor.begin();
+      line.restorers.add(person);
       return run('restore');
     case 'programAppend':
       if (!editor.rewrite) return perform(engine, person, { ...step, name: 'append' }, judge);

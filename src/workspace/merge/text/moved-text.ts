@@ -14,6 +14,7 @@ import { runsOf } from '../markup/roles.ts';
 import { bestOf, isMeant, isMovedBy, Lineage, movesIn, surplusOf } from './lineage.ts';
 import type { Instance, LoggedMove } from './lineage.ts';
 import { after, areConcurrent, editsOf, isUndo, roundsOf, shownOf, type Edit } from './weave.ts';
+import { prefixOf } from '../../text/line-marks.ts';
 
 export interface Carry {
   /** The visible characters to move, in text order. They go to this `side` of `anchor`. */
@@ -171,7 +172,16 @@ class Follower {
     if (!isContested && written.length === 0 && ![...own].some(isFollowed)) return undefined;
 
     const copies = pairs.map(({ copy }) => this.#lineage.of(copy));
-    const surplus = new Set(chars.flatMap(surplusOf));
+    // A join deletes the line's marks with the break before them. The move has parted the lines again.
+    const joins = (startsLine(from) ? (oldBreaks[0]?.deletedBy ?? []) : []).filter(
+      other => areConcurrent(other, edit) && [...own].at(-1)?.deletedBy.includes(other) === false,
+    );
+    const marks = new Set(
+      [...own].slice(0, prefixOf(copies.map(({ at }) => this.#text.slice(at, at + 1)).join('')).length),
+    );
+    const isJoined = (char: Instance): boolean =>
+      marks.has(char) && char.deletedBy.some(one => joins.includes(one));
+    const surplus = new Set(chars.filter(char => !isJoined(char)).flatMap(surplusOf));
     // Markup that only the copy has goes with the last of its characters.
     const added = copies.filter(({ source }) => !source);
     const isLeft = (char: Instance): boolean => char.isShown && !surplus.has(char);
@@ -249,7 +259,15 @@ class Follower {
       )
       .map(currentOf);
     const isShown = [...own].some(char => currentOf(char).isShown);
-    return isShown ? { surplus: shownOf(surplus), carries, emptied: [], chars: [], breaks: [] } : undefined;
+    return isShown
+      ? {
+          surplus: shownOf(surplus).filter(({ at }) => this.#text.slice(at, at + 1) !== '\n'),
+          carries,
+          emptied: [],
+          chars: [],
+          breaks: [],
+        }
+      : undefined;
   }
 
   /** What others wrote at the start of the line before which the copy was inserted. The merge may put it before the copy. */

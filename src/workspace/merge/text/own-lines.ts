@@ -89,10 +89,15 @@ function startsOfGluedLines(chars: readonly Char[], roles: Roles): Map<Char, str
             .find(char => isWord(char) || char.text === '\n')
             ?.text.trim(),
         );
+      const beganLine = ({ insertedBy }: Char): boolean =>
+        areConcurrent(insertedBy, between[0]?.insertedBy) &&
+        !viewOf(sides[0] ?? [], after(insertedBy)).some(isWord);
       // People type on before the repair, so what counts is how each side began.
       const beganApart = (side: readonly Char[]): boolean =>
         shownOf(side).some(
-          char => isWord(char) && (!char.insertedBy || viewOf(breaks, after(char.insertedBy)).length > 0),
+          char =>
+            isWord(char) &&
+            (!char.insertedBy || viewOf(breaks, after(char.insertedBy)).length > 0 || beganLine(char)),
         );
       const start = line.find(char => char.isShown && char.at >= last.at);
       if (!start || !sides.every(beganApart) || breaks.some(({ deletedBy }) => deletedBy.some(hasJoined)))
@@ -111,8 +116,13 @@ function startsOfGluedLines(chars: readonly Char[], roles: Roles): Map<Char, str
 /** Markdown counts a line without marks to the item above it. A paragraph whose author saw no item there stays one. */
 function startsBelowNewItems(chars: readonly Char[], roles: Roles): Char[] {
   const lines = split(shownOf(chars), ({ text }) => text === '\n');
+  const isPlain = (first: Char | undefined): boolean =>
+    first !== undefined && roles.get(first)?.type !== 'prefix';
   return lines.flatMap(({ lead, chars: [first] }, n) => {
-    const prefix = lines[n - 1]?.chars.filter(char => roles.get(char)?.type === 'prefix') ?? [];
+    let above = n - 1;
+    while (isPlain(lines[above]?.chars[0]) && areConcurrent(lines[above]?.lead?.insertedBy, lead?.insertedBy))
+      above--;
+    const prefix = lines[above]?.chars.filter(char => roles.get(char)?.type === 'prefix') ?? [];
     const sign = prefix.findLast(({ text }) => /[-*+.)]/.test(text));
     if (!first || isBlank(first) || /prefix|rule|fence/.test(roles.get(first)?.type ?? '')) return [];
     return areConcurrent(sign?.insertedBy, lead?.insertedBy) && first.text !== '|' ? first : [];

@@ -32,7 +32,7 @@ export const FEATURES = [
   ['the swarm', '', 'e2e/swarm/swarm.spec.ts › the checks accept'],
   ['the playground', 'playground', 'e2e/playground/stories.spec.ts › three presses'],
   ['the network view', 'app/network', 'src/app/network/ws-network.test.ts'],
-  ['moved lines', 'app/merge', 'src/workspace/merge/text/moved-text.test.ts'],
+  ['moved lines', 'workspace/merge', 'src/workspace/merge/text/moved-text.test.ts'],
   ['long paragraphs', 'app/page', 'src/app/page/long-paragraphs.test.ts'],
   ['typed signs', 'app/editor', 'src/app/editor/markup/typed-signs.test.ts'],
   ['reviewing a merge', 'app/merge', 'src/app/merge/ws-merged.test.ts'],

@@ -103,16 +103,19 @@ test(
   async () => {
     const { network, ana, bo, first, second } = await twoPrograms([true, true]);
     const head = '| Name | Owes | Paid |\n| --- | --- | --- |\n| Kim | 0 | 0 |\n';
-    first.text.set(`- [ ] Nets\n- [ ] Rope\n- [ ] Oars\n\n${head}`);
+    first.text.set(`- [ ] Nets\n- [ ] Rope\n- [ ] Oars\n\nFees\n\n${head}`);
     await network.sync(ana, bo);
     network.partition(['Ana'], ['Bo']);
     const narrow = '| Name | Paid |\n| --- | --- |\n| Kim | 0 |\n';
-    first.text.set(`- [ ] Oars\n- [ ] Nets\n- [ ] Rope\n\n${narrow}`);
-    second.text.set(`- [ ] Nets\n- [ ] Rope\n- [x] Oars\n\n${head}| Pia | 40 | 5 |\n`);
+    first.text.set(`- [ ] Oars\n- [ ] Nets\n- [ ] Rope\n\nFees\n\n${narrow}`);
+    second.text.set(`- [ ] Nets\n- [ ] Rope\n- [x] Oars\n\nFees\n\n${head}| Pia | 40 | 5 |\n`);
     network.heal();
     await network.sync(ana, bo);
     await vi.waitFor(
-      () => expect(first.toMarkdown()).toBe(`- [x] Oars\n- [ ] Nets\n- [ ] Rope\n\n${narrow}| Pia | 5 |\n`),
+      () =>
+        expect(first.toMarkdown()).toBe(
+          `- [x] Oars\n- [ ] Nets\n- [ ] Rope\n\nFees\n\n${narrow}| Pia | 5 |\n`,
+        ),
       soon,
     );
   },

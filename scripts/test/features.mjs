@@ -8,7 +8,7 @@
 // prettier-ignore
 export const FEATURES = [
   ['writing together', 'app/editor app/people app/session app/runtime', 'e2e/editor/writing-together.spec.ts › an invited browser'],
-  ['shared tables', 'app/tables', 'src/workspace/merge/tables/tables.test.ts'],
+  ['shared tables', 'workspace/editing', 'src/workspace/merge/tables/tables.test.ts'],
   ['working offline', 'app/offline app/status', 'e2e/editor/writing-together.spec.ts › browser closed and server stopped'],
   ['boards and polls', 'app/documents', 'src/app/documents/documents.test.ts'],
   ['booking sheets', 'app/documents', 'src/app/documents/bookings/ws-bookings.test.ts'],
@@ -32,6 +32,7 @@ export const FEATURES = [
   ['the swarm', '', 'e2e/swarm/swarm.spec.ts › the checks accept'],
   ['the playground', 'playground', 'e2e/playground/stories.spec.ts › three presses'],
   ['the network view', 'app/network', 'src/app/network/ws-network.test.ts'],
+  ['restored cells', 'app/tables', 'src/app/tables/restore-cells.test.ts'],
   ['moved lines', 'workspace/merge', 'src/workspace/merge/text/moved-text.test.ts'],
   ['long paragraphs', 'app/page', 'src/app/page/long-paragraphs.test.ts'],
   ['typed signs', 'app/editor', 'src/app/editor/markup/typed-signs.test.ts'],

@@ -51,7 +51,7 @@ function embedded(node: Element): Child {
   const [href] = sources.flatMap(
     ({ properties }) => safeHref(String(properties.src ?? properties.data)) ?? [],
   );
-  const title = String(node.properties.title ?? '');
+  const title = node.properties.title ?? '';
   return href === undefined
     ? element('img', [], { alt: title })
     : element('a', [text(title || href)], { href });

@@ -58,13 +58,23 @@ export function separateVersions(
     .flatMap(op =>
       op.type === 'insert' ? Array.from({ length: op.text.length }, (_, n) => idAt(op.id, n)) : [],
     );
+  const hasReplaced = own.some(
+    change => change.type === 'text' && change.ops.some(({ type }) => type === 'delete'),
+  );
   for (const { from, text: word } of wordsWith(text, typed).sort((a, b) => b.from - a.from)) {
     const ids = idsIn(text, from, from + word.length);
     const versionsOf = (side: Documents): string[] =>
       wordsWith(side.text(documentId), ids).map(one => one.text);
     const [ours, others] = [versionsOf(mine), versionsOf(theirs)];
     if (word.length >= wordUnitsMax || ours.includes(word) || others.includes(word)) continue;
-    const versions = [...new Set([...others, ...ours])];
+    // Only a number is written again whole. The rest of a word may be what the erasure is to remove.
+    const isNumber = [...others, ...ours].every(one => /^[\p{N}.,:]+$/u.test(one)) && others.length > 0;
+    const glued = [
+      [...others, ...ours],
+      [...ours, ...others],
+    ].find(parts => hasReplaced && parts.join('') === word);
+    const versions = isNumber ? [...new Set([...others, ...ours])] : glued;
+    if (versions === undefined) continue;
     merged.edit(documentId, [{ from, to: from + word.length, insert: versions.join(' ') }], 0);
     const { id } = text.relativePosition(from, 1);
     if (versions.length > 1 && id !== null)

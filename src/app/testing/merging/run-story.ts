@@ -180,7 +180,8 @@ async function perform(engine: Engine, person: number, step: Step, judge: Judge)
         const at = lines.findIndex(isHere);
         return lines.toSpliced(at - 1, 2, ...lines.slice(at - 1, at + 1).reverse());
       });
-      return judge.noteAction(person, before, editor.page(), false);
+      judge.noteAction(person, before, editor.page(), false);
+      return;
     case 'programRow':
       if (!editor.rewrite) return perform(engine, person, { ...step, name: 'addRow' }, judge);
       judge.noteTyped(person, typed, newLine({ row: typed[0], column: 'Thing' }));

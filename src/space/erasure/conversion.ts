@@ -31,7 +31,8 @@ import { apply, byDocument, changesIn, joined, streamOf, type Change, ownChanges
 import { hasUnknownKind } from './tidy.ts';
 import { clashesWith, ignoresForks, rivalsFor } from './forks.ts';
 import { redo } from './redo.ts';
-import { separateVersions } from './spliced-words.ts';
+import { separateVersions, viewsOf } from './spliced-words.ts';
+import type { Text } from '../../crdt/text/text.ts';
 
 export interface ConversionContext {
   readonly spaceId: SpaceId;
@@ -147,25 +148,22 @@ export class Conversion {
     const left = redo(before, merged, [...clashing].filter(isOwn));
     offerHidden(sides, [...lacking.filter(isOwn), ...left]);
     const listed = merged.document(catalogueId).map('documents').keys();
-    const [mine, theirs] = [this.#newDocuments(), this.#newDocuments()];
-    for (const [id, own] of byDocument(lacking.filter(change => change.type === 'text' && isOwn(change)))) {
+    for (const [id, carried] of byDocument(lacking.filter(({ type }) => type === 'text'))) {
       // A note's id begins like its board's.
       const isPage =
         id === firstPageIdOf(nobleCrypto, spaceId) || listed.some(one => one.startsWith(id.slice(0, 16)));
+      if (!isPage) continue;
       const known = changes.current.get(id);
-      if (!isPage || known === undefined) continue;
-      yield* applied(theirs, known);
-      // The old log may also have the others' edits, which arrived after these were made.
-      const past = pastOf(
-        own.flatMap(change => batchOf.get(change) ?? []),
-        delivered,
-      );
-      const wasSeen = (change: Change): boolean => {
-        const batch = batchOf.get(change);
-        return batch === undefined || past.has(batch.id);
-      };
-      yield* applied(mine, changes.old.get(id)?.filter(wasSeen) ?? []);
-      separateVersions({ mine, theirs, merged, catalogueId }, id, own);
+      const views = viewsOf(changes.old.get(id) ?? [], batchOf, delivered);
+      if (known !== undefined) views.unshift(known);
+      if (views.length < 2) continue;
+      const texts: Text[] = [];
+      for (const view of views) {
+        const documents = this.#newDocuments();
+        yield* applied(documents, view);
+        texts.push(documents.text(id));
+      }
+      separateVersions({ views: texts, merged, catalogueId }, id, carried);
     }
     // Review offers the values of nodes, and the titles in the catalogue.
     const unoffered = left.filter(({ carried }) => carried.documentId !== catalogueId).map(withoutTrees);
@@ -242,14 +240,6 @@ function* applied(documents: Documents, changes: readonly Change[]): Generator<v
     yield;
   }
   return accepted;
-}
-
-/** The ids of `tips`, and of all that they depend on. `delivered` is in causal order. */
-function pastOf(tips: readonly Batch[], delivered: readonly Batch[]): ReadonlySet<string> {
-  const past = new Set(tips.map(({ id }) => id));
-  for (const { id, previous, dependencies } of delivered.toReversed())
-    if (past.has(id)) for (const earlier of dependencies.concat(previous ?? [])) past.add(earlier);
-  return past;
 }
 
 function withoutTrees(change: Change): Change {

@@ -1,5 +1,5 @@
 /**
- * Separates words and numbers that this device and the new generation both changed (ERASE6): 150 and 180 must
+ * Separates words and numbers that several devices changed at once (ERASE6): 150 and 180 must
  * not read "180150". Merge repair finds those by comparing concurrent batches, which are about to be deleted.
  */
 import type { DocumentId } from '../../base/ids.ts';
@@ -10,6 +10,7 @@ import type { Documents } from '../../replica/documents/documents.ts';
 import { idsIn } from '../pages/moves.ts';
 import { positionOfCharacter } from '../tables/labels.ts';
 import type { Change } from './operations.ts';
+import type { Batch } from '../../sync/batch.ts';
 
 interface Word {
   readonly from: number;
@@ -36,44 +37,68 @@ function wordsWith(text: Text, ids: readonly OpId[]): Word[] {
   return [...words.values()];
 }
 
+/**
+ * The changes of one text that each author knew at their last edit, for those edits that nobody has built on.
+ * `delivered` is in causal order. Changes without a batch come from a digest, and are known to all.
+ */
+export function viewsOf(
+  changes: readonly Change[],
+  batchOf: ReadonlyMap<Change, Batch>,
+  delivered: readonly Batch[],
+): Change[][] {
+  const edits = changes.filter(({ type }) => type === 'text');
+  const latest = new Map(
+    edits.flatMap(change => batchOf.get(change) ?? []).map(batch => [batch.replicaId, batch]),
+  );
+  const pasts: ReadonlySet<string>[] = [];
+  for (const tip of [...latest.values()].sort(
+    (a, b) => delivered.lastIndexOf(b) - delivered.lastIndexOf(a),
+  )) {
+    if (pasts.some(past => past.has(tip.id))) continue;
+    const past = new Set([tip.id]);
+    for (const { id, previous, dependencies } of delivered.toReversed())
+      if (past.has(id)) for (const earlier of dependencies.concat(previous ?? [])) past.add(earlier);
+    pasts.push(past);
+  }
+  const viewOf = (past: ReadonlySet<string>): Change[] =>
+    edits.filter(change => {
+      const batch = batchOf.get(change);
+      return batch === undefined || past.has(batch.id);
+    });
+  return pasts.length === 0 ? [edits] : pasts.map(viewOf);
+}
+
 interface Sides {
-  /** What this device saw at its last edit of the text. */
-  readonly mine: Documents;
-  /** The new generation without what is carried. */
-  readonly theirs: Documents;
-  /** Both together. It is edited. */
+  /** The text as each side left it. */
+  readonly views: readonly Text[];
+  /** All sides together. It is edited. */
   readonly merged: Documents;
   readonly catalogueId: DocumentId;
 }
 
-/** Leaves both versions in the text, and points to them in Review. `own`: this device's carried changes of the text. */
+/** Leaves all versions in the text, and points to them in Review. `carried`: what the new generation lacked of the text. */
 export function separateVersions(
-  { mine, theirs, merged, catalogueId }: Sides,
+  { views, merged, catalogueId }: Sides,
   documentId: DocumentId,
-  own: readonly Change[],
+  carried: readonly Change[],
 ): void {
   const text = merged.text(documentId);
-  const typed = own
-    .flatMap(change => (change.type === 'text' ? change.ops : []))
-    .flatMap(op =>
-      op.type === 'insert' ? Array.from({ length: op.text.length }, (_, n) => idAt(op.id, n)) : [],
-    );
-  const hasReplaced = own.some(
-    change => change.type === 'text' && change.ops.some(({ type }) => type === 'delete'),
-  );
+  const ops = carried.flatMap(change => (change.type === 'text' ? change.ops : []));
+  const typed = ops
+    .filter(op => op.type === 'insert')
+    .filter(({ id, text: { length } }) =>
+      views.some(view => positionOfCharacter(view, idAt(id, length - 1)) === undefined),
+    )
+    .flatMap(({ id, text: { length } }) => Array.from({ length }, (_, n) => idAt(id, n)));
+  const hasReplaced = ops.some(({ type }) => type === 'delete');
   for (const { from, text: word } of wordsWith(text, typed).sort((a, b) => b.from - a.from)) {
     const ids = idsIn(text, from, from + word.length);
-    const versionsOf = (side: Documents): string[] =>
-      wordsWith(side.text(documentId), ids).map(one => one.text);
-    const [ours, others] = [versionsOf(mine), versionsOf(theirs)];
-    if (word.length >= wordUnitsMax || ours.includes(word) || others.includes(word)) continue;
+    const written = [...new Set(views.flatMap(view => wordsWith(view, ids).map(one => one.text)))];
+    if (word.length >= wordUnitsMax || written.length === 0 || written.includes(word)) continue;
     // Only a number is written again whole. The rest of a word may be what the erasure is to remove.
-    const isNumber = [...others, ...ours].every(one => /^[\p{N}.,:]+$/u.test(one)) && others.length > 0;
-    const glued = [
-      [...others, ...ours],
-      [...ours, ...others],
-    ].find(parts => hasReplaced && parts.join('') === word);
-    const versions = isNumber ? [...new Set([...others, ...ours])] : glued;
+    const isNumber = written.every(one => /^[\p{N}.,:]+$/u.test(one));
+    const glued = [written, written.toReversed()].find(parts => hasReplaced && parts.join('') === word);
+    const versions = isNumber ? written : glued;
     if (versions === undefined) continue;
     merged.edit(documentId, [{ from, to: from + word.length, insert: versions.join(' ') }], 0);
     const { id } = text.relativePosition(from, 1);

@@ -84,7 +84,10 @@ function editorOn(device: Device & { readonly session: ContentSession }): Editor
       const entry = command === 'heading' && line.text.startsWith('#') ? 'text' : menuEntries[command];
       if (command === 'deleteLine' || command === 'cutLine')
         await device.select(line.from, Math.min(page.text().length, line.to + 1));
-      if (command === 'cutLine') return device.copy(true);
+      if (command === 'cutLine') {
+        await device.copy(true);
+        return;
+      }
       if (entry === undefined) return device.press(keys[command] ?? 'Backspace');
       await device.press('Alt-F10');
       const index = (await device.actionIds('menu')).indexOf(entry);

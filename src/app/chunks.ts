@@ -92,8 +92,6 @@ export const load = {
   diagram: () => import('./network/diagram/ws-loom.ts'),
   merge: () => Promise.all([import('./merge/ws-merged.ts'), loadTimeline()]),
   network: () => import('./network/ws-network.ts'),
-  /** With the first formatted list that is pasted into a board. */
-  pastedCards: () => import('./clipboard/pasted-cards.ts'),
   /** When somebody first pairs two devices, or cancels another's booking. */
   persons: async () => {
     const [book] = await Promise.all([import('./people/person-book.ts'), import('./people/ws-person.ts')]);

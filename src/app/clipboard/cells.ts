@@ -1,6 +1,6 @@
 /** Parses tab-separated text as a table: from a database, a terminal or a text file. */
 import Papa from 'papaparse';
-import { writeMarkdown } from './write-markdown.ts';
+import { writeMarkdown } from '../documents/html/write-markdown.ts';
 
 /** Undefined: the text is no table. */
 export function tableOf(text: string): string | undefined {

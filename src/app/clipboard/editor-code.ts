@@ -1,8 +1,8 @@
 /** Recognises code pasted from a code editor, whose characters and whitespace must be preserved. */
 import type { Clip } from './clip.ts';
-import { isCodeStyled } from './foreign-tree.ts';
-import { isBlank, isElement, textOf, treeOf, type Child } from './html-tree.ts';
-import { writeMarkdown } from './write-markdown.ts';
+import { isCodeStyled } from '../documents/html/foreign-tree.ts';
+import { isBlank, isElement, textOf, treeOf, type Child } from '../documents/html/html-tree.ts';
+import { writeMarkdown } from '../documents/html/write-markdown.ts';
 
 /** A code editor's modes for prose. */
 const proseModes = new Set(['markdown', 'plaintext', 'mdx', 'restructuredtext', 'latex']);

@@ -9,7 +9,7 @@ import { isBeside } from '../documents/file-names.ts';
 import { tableOf } from './cells.ts';
 import { holdsPictures, saysMoreThanText, type Clip } from './clip.ts';
 import { codeOf, isCode } from './editor-code.ts';
-import { markdownFromHtml, type FromHtml, type NamedPicture } from './html-to-markdown.ts';
+import { markdownFromHtml, type FromHtml, type NamedPicture } from '../documents/html/html-to-markdown.ts';
 import { withPictures } from './pictures-in-text.ts';
 import { picturesInRtf } from './rtf-pictures.ts';
 import { strings } from './strings.ts';

@@ -8,7 +8,6 @@ export const strings = {
       at,
       count,
     }),
-  unnamedPicture: t('clipboard.unnamedPicture', 'Picture'),
   linked: (count: number): string =>
     t(
       'clipboard.linked',

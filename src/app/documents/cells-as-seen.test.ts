@@ -5,7 +5,7 @@ import { shownText } from '../../workspace/text/shown-text.ts';
 import { cellReader } from './cell-values.ts';
 import { cardOf } from './list-limits.ts';
 import { rowsOfFile } from './list.ts';
-import { cardsOfHtml } from '../clipboard/pasted-cards.ts';
+import { cardsOfHtml } from './html/pasted-cards.ts';
 import { listOfRows } from './table-list.ts';
 
 const cardsOf = (csv: string) => listOfRows(rowsOfFile(csv)).items.map(cardOf);

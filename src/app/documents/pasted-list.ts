@@ -5,7 +5,6 @@ import { readerFor } from './table-readers.ts';
 import type { ParsedRows } from './table-rows.ts';
 import { previewCells } from './ws-paste-preview.ts';
 import { listStrings } from './list-strings.ts';
-import { load } from '../chunks.ts';
 
 export { addCards } from './document-writer.ts';
 export { fitItems } from './list-limits.ts';
@@ -14,7 +13,7 @@ export { addAnswerItems, addSlotItems } from './slot-table/writer.ts';
 
 export async function readPasted(kind: ListKind, text: string, html: string): Promise<List | ParsedRows> {
   const isFormattedList = kind === 'board' && /<li\b/i.test(html) && !/<table\b/i.test(html);
-  return isFormattedList ? (await load.pastedCards()).cardsOfHtml(html) : readText(text, html);
+  return isFormattedList ? (await import('./html/pasted-cards.ts')).cardsOfHtml(html) : readText(text, html);
 }
 
 /** Shows a guessed layout first. Undefined: the person stopped. */

@@ -10,7 +10,7 @@ import { headerRowMax } from '../../documents/table-layout.ts';
 import { Refusal, reasonOf } from '../member.ts';
 import { openOfficeFile, type OfficeFile } from './office.ts';
 import { attribute, rootOf, select, type Element } from './xml.ts';
-import { inScript, readsOnTheLine, type Script } from '../../clipboard/raised-text.ts';
+import { inScript, readsOnTheLine, type Script } from '../../documents/html/raised-text.ts';
 
 interface Workbook {
   readonly strings: readonly string[];

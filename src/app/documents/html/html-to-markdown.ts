@@ -7,11 +7,11 @@
  * Markdown.
  */
 import { defaultHandlers, toMdast, type Handle } from 'hast-util-to-mdast';
-import { safeHref } from '../../workspace/export/safe-href.ts';
+import { safeHref } from '../../../workspace/export/safe-href.ts';
 import { groupsOf, isTypewritten, shape } from './foreign-tree.ts';
 import { styleOf, treeOf } from './html-tree.ts';
 import { writeMarkdown, type Image, type Node } from './write-markdown.ts';
-import { strings as pasteStrings } from './strings.ts';
+import { unnamedPicture } from './strings.ts';
 
 /** A picture as the HTML names it: `data:`, `https:`, `file:`, or a path beside the file. */
 export interface NamedPicture {
@@ -155,12 +155,12 @@ async function placed(
   if (taken !== undefined)
     return taken.flatMap((address, n): Node[] => [
       ...(n === 0 ? [] : [{ type: 'break' } as const]),
-      { type: 'image', url: address, alt: altText || pasteStrings.unnamedPicture },
+      { type: 'image', url: address, alt: altText || unnamedPicture },
     ]);
   const href = safeHref(url);
   if (href !== undefined) {
     count.linked++;
-    return [{ type: 'image', url: href, alt: altText || pasteStrings.unnamedPicture }];
+    return [{ type: 'image', url: href, alt: altText || unnamedPicture }];
   }
   count.missing++;
   return altText === '' ? [] : [{ type: 'text', value: altText }];

@@ -1,10 +1,9 @@
 /** Reads a formatted list as cards. Its plain text has neither ticks nor links, and hides where an item ends. */
-import { marksOf } from '../../workspace/text/line-marks.ts';
-import { shownText } from '../../workspace/text/shown-text.ts';
+import { marksOf } from '../../../workspace/text/line-marks.ts';
+import { shownText } from '../../../workspace/text/shown-text.ts';
 import { markdownFromHtml } from './html-to-markdown.ts';
-import { doneCard, plainItem, type List } from '../documents/list.ts';
+import { doneCard, plainItem, type List } from '../list.ts';
 
-/** @public Used through `load.pastedCards`, which knip cannot follow. */
 export async function cardsOfHtml(html: string): Promise<List> {
   const { markdown } = await markdownFromHtml(html);
   const entries: { readonly first: string; readonly isDone: boolean; readonly more: string[] }[] = [];

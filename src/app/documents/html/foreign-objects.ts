@@ -3,7 +3,7 @@
  * and frames become links. What has neither text nor an address becomes a picture without a source, which is
  * reported as missing. Any other element keeps its text.
  */
-import { safeHref } from '../../workspace/export/safe-href.ts';
+import { safeHref } from '../../../workspace/export/safe-href.ts';
 import { element, isElement, textOf, type Child, type Element } from './html-tree.ts';
 import { inScript } from './raised-text.ts';
 

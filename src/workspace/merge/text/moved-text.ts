@@ -187,12 +187,12 @@ class Follower {
     const isLeft = (char: Instance): boolean => char.isShown && !surplus.has(char);
     if (copies.some(char => surplus.has(char)) && !copies.some(char => char.source && isLeft(char)))
       for (const char of shownOf(added)) surplus.add(char);
-    const isBreak = ({ family }: Instance): boolean => oldBreaks.some(one => one.family === family);
-    const stranded = new Set(written.filter(char => isLeft(char) && !isBreak(char)));
+    const isOldBreak = ({ family }: Instance): boolean => oldBreaks.some(one => one.family === family);
+    const stranded = new Set(written.filter(char => isLeft(char) && !isOldBreak(char)));
     const carries = this.#carriesOf(chars, own, stranded, to);
     // An undo has brought the line's break back, with a copy of the line that now goes.
     if (written.some(char => surplus.has(char)))
-      for (const char of written.filter(isBreak)) surplus.add(char);
+      for (const char of written.filter(isOldBreak)) surplus.add(char);
     const lostBreak = oldBreaks.some(one =>
       one.deletedBy.some(other => other.replicaId !== edit.replicaId && isMeant(one, other)),
     );
@@ -235,16 +235,25 @@ class Follower {
     if (!first || !last || shownOf([...own]).length > 0) return undefined;
     const isUnseen = (other: Edit | undefined): boolean =>
       other?.isAutomatic === false && (first.insertedBy === edit || areConcurrent(other, edit));
-    const carries: (Carry & { chars: Instance[] })[] = [];
+    const carries: { chars: Instance[]; anchor: Instance; side: Carry['side'] }[] = [];
     let anchor = currentOf(first);
     for (const char of this.#charsIn({
       start: { id: first.id, assoc: 1 },
       end: { id: last.id, assoc: -1 },
     })) {
+      const open = carries.at(-1)?.anchor === anchor ? carries.at(-1) : undefined;
+      // The restorer had added words where this line was begun.
+      if (
+        open &&
+        own.has(char) &&
+        isBreak(this.#text, open.chars[0]) &&
+        areConcurrent(char.insertedBy, open.chars[0]?.insertedBy)
+      )
+        open.side = 'line-end';
       if (own.has(char)) anchor = currentOf(char);
       else if (!char.isShown || char.source || !isUnseen(char.insertedBy) || this.#claimed.has(char))
         continue;
-      else if (carries.at(-1)?.anchor === anchor) carries.at(-1)?.chars.push(char);
+      else if (open) open.chars.push(char);
       else carries.push({ chars: [char], anchor, side: 'behind' });
     }
     // Who deleted all of it made the same deletion that is being taken back.
@@ -261,7 +270,7 @@ class Follower {
     const isShown = [...own].some(char => currentOf(char).isShown);
     return isShown
       ? {
-          surplus: shownOf(surplus).filter(({ at }) => this.#text.slice(at, at + 1) !== '\n'),
+          surplus: shownOf(surplus).filter(char => !isBreak(this.#text, char)),
           carries,
           emptied: [],
           chars: [],
@@ -297,6 +306,23 @@ class Follower {
   }
 }
 
+const isBreak = (text: Text, char: Instance | undefined): boolean =>
+  char !== undefined && text.slice(char.at, char.at + 1) === '\n';
+
+/** Words that were added to a line go before the lines that someone else began at its end meanwhile (MERGE7). */
+function wordsFirst(text: Text, carry: Carry): Carry[] {
+  const [first] = carry.chars;
+  const runs = runsOf(carry.chars, (a, b) => a.id.replicaId === b.id.replicaId);
+  const words = runs.find(
+    ([char]) => !isBreak(text, char) && areConcurrent(char?.insertedBy, first?.insertedBy),
+  );
+  const parts =
+    words && isBreak(text, first)
+      ? [words, carry.chars.filter(char => !words.includes(char))]
+      : [carry.chars];
+  return parts.flatMap(chars => (chars.length === 0 ? [] : { ...carry, chars }));
+}
+
 /** `edits`: the recent history of the text. */
 export function followMoves(text: Text, edits: readonly Edit[]): Followed[] {
   const moves = edits.some(isUndo) || roundsOf(edits).length > 0 ? movesIn(text, edits) : [];
@@ -310,7 +336,7 @@ export function followMoves(text: Text, edits: readonly Edit[]): Followed[] {
   const families = new Set<unknown>();
   const add = (followed: Followed | undefined): void => {
     if (followed === undefined) return;
-    found.push({ ...followed, carries: followed.carries.filter(({ chars }) => chars.length > 0) });
+    found.push({ ...followed, carries: followed.carries.flatMap(one => wordsFirst(text, one)) });
     for (const { family } of followed.chars) families.add(family);
   };
   for (const move of moves)

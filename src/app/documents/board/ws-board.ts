@@ -231,8 +231,9 @@ export class WsBoard extends DocumentScreen {
     const mover = this.#movers.get(card.key);
     const isHeld = this.#carrying.key === card.key;
     const isDragged = this.#dragged?.key === card.key;
-    return guard([card, mover, isHeld, dropHere, isDragged, this.isReader, this.unseen.has(card.key), today()], () =>
-      this.#card(card, mover, isHeld, dropHere),
+    return guard(
+      [card, mover, isHeld, dropHere, isDragged, this.isReader, this.unseen.has(card.key), today()],
+      () => this.#card(card, mover, isHeld, dropHere),
     );
   }
 

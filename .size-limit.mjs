@@ -36,9 +36,9 @@ async function ofExport(library, name, kB) {
 
 export default [
   ofApp('first editable page', firstPage, 367),
-  ofApp('offline copy', offlineCopy, 1861),
+  ofApp('offline copy', offlineCopy, 1873),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 291),
-  ...catalogues.map(file => ofApp(file, [file], 47)),
+  ...catalogues.map(file => ofApp(file, [file], 48)),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),
   await ofExport('space', 'openSpace', 214),

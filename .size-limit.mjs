@@ -35,8 +35,8 @@ async function ofExport(library, name, kB) {
 }
 
 export default [
-  ofApp('first editable page', firstPage, 367),
-  ofApp('offline copy', offlineCopy, 1873),
+  ofApp('first editable page', firstPage, 371),
+  ofApp('offline copy', offlineCopy, 2015),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 291),
   ...catalogues.map(file => ofApp(file, [file], 48)),
   ofApp('Lab', lab, 1470),

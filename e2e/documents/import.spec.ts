@@ -46,7 +46,7 @@ test('a folder of Obsidian and an archive of Notion come in while somebody write
 
   await summary.getByRole('link', { name: 'Home' }).click();
   await expect(ana.editor.getByRole('img', { name: 'Pasted image 20260304' })).toBeVisible();
-  await ana.editor.getByText('the summer').click({ modifiers: ['ControlOrMeta'] });
+  await ana.editor.getByText('the summer').click();
   await expect(ana.editor).toContainText('Été à la mer');
   await summary.getByRole('button', { name: 'Close' }).click();
 
@@ -56,6 +56,7 @@ test('a folder of Obsidian and an archive of Notion come in while somebody write
   await expect(page.getByRole('button', { name: 'Book the ferry, sea, early' })).toBeVisible();
   await expect(page.getByRole('textbox', { name: 'Name of the column' }).first()).toHaveValue('Done');
   await page.reload();
+  // The folders of the open document are open.
   await expect(documentsOf(page).getByRole('link', { name: 'Packing list' })).toHaveCount(1);
   expect(ana.errors).toEqual([]);
 });

@@ -15,7 +15,7 @@ const journeys = { ...documents, ...people, ...device };
 /** The `ws-` components whose text each journey must read on a phone. */
 const components: Record<keyof typeof journeys, string> = {
   writing:
-    'comments export files files-item history mentions page palette panel past pill rail reading search shortcuts space tools topbar welcome',
+    'comments contents export files files-item history mentions page palette panel past pill rail reading search shortcuts space tools topbar welcome',
   planning: 'board card dates guest-bar menu month news poll question',
   datePoll: 'name-prompt',
   iPhone: 'keep-open notice',

@@ -18,6 +18,8 @@ export const FEATURES = [
   ['search', 'app/search', 'src/app/search/finder.test.ts'],
   ['settings, backup and restore', 'app/settings', 'src/app/settings/ws-storage.test.ts a file that is read in'],
   ['the page and its accessibility', 'app/page', 'src/app/page/ws-page.test.ts a page has a name'],
+  ['links to pages, headings and cards', 'app/links', 'e2e/editor/handbook.spec.ts › two brackets link'],
+  ['code and formulas', 'app/technical', 'e2e/editor/handbook.spec.ts › TeX is stored'],
   ['the list of documents', 'app/shell', 'src/app/shell/ws-documents.test.ts'],
   ['typing at one place', 'app/merge', 'src/app/testing/random-user/typists.test.ts'],
   ['offline sign-up', 'services/bookings', 'src/services/bookings/last-tickets.test.ts [BOOK4]'],

@@ -77,6 +77,10 @@ export const load = {
   find: () => import('./editor/find.ts'),
   /** In a space that has a guest link, or gets one. */
   guests: () => import('./guests/guests.ts'),
+  /** For a link to a heading or a card. */
+  linkTargets: () => import('./shell/show-part.ts'),
+  /** When this person renames something that links may name. */
+  relabel: () => import('./links/relabel.ts'),
   /** With the first lecture. */
   lecture: () => import('./network/lecture/ws-hall.ts'),
   /** Instead of the app, on a page that is not a secure context. */

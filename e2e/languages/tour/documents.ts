@@ -17,6 +17,11 @@ export const writing: Journey = async tour => {
   await tour.key('ControlOrMeta+f');
   await tour.press('Replace');
   await tour.lookAndLeave('find');
+  await page.getByText(tour.own('neun')).click();
+  await tour.key('ControlOrMeta+End');
+  await page.keyboard.insertText(tour.own('\n\n## Essen\n\n## Musik\n\n## Abbau\n'));
+  await tour.key('ControlOrMeta+Home');
+  await tour.look('contents', tour.inside('ws-contents'));
   await tour.press('Read');
   await tour.look('reading', page.getByRole('article'));
   await tour.press('Write');

@@ -16,6 +16,9 @@ const unitsMax = 400_000;
 /** Undefined if the text has no formatting. */
 function htmlOf(text: string, shown: string, imageStore: ImageStore): string | undefined {
   const fragment = fragmentOf(text, imageStore);
+  // Few programs take MathML, and many take TeX.
+  for (const formula of fragment.querySelectorAll<HTMLElement>('.formula'))
+    formula.replaceWith(formula.dataset.tex ?? '');
   if (text === shown && fragment.querySelector(':not(p, br)') === null) return undefined;
   const box = document.createElement('div');
   box.setAttribute(markdownAttribute, encodeMarkdown(text));

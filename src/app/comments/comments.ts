@@ -115,14 +115,14 @@ function positionFrom(value: Value | undefined, assoc: -1 | 1): RelativePosition
   return { id: { replicaId: replicaId as ReplicaId, counter }, assoc };
 }
 
-function anchorFrom(value: Value | undefined): TextAnchor | undefined {
+export function anchorFrom(value: Value | undefined): TextAnchor | undefined {
   if (!Array.isArray(value)) return undefined;
   const [from, to] = value as readonly Value[];
   const [start, end] = [positionFrom(from, 1), positionFrom(to, -1)];
   return start === undefined || end === undefined ? undefined : { start, end };
 }
 
-const anchorValue = ({ start, end }: TextAnchor): Value => [valueOf(start), valueOf(end)];
+export const anchorValue = ({ start, end }: TextAnchor): Value => [valueOf(start), valueOf(end)];
 
 function contextFrom(value: Value | undefined): QuoteContext | undefined {
   if (!Array.isArray(value)) return undefined;
@@ -179,6 +179,14 @@ export function reply(document: Document, id: string, comment: NewComment): void
 
 export function setResolved(document: Document, id: string, resolved: boolean): void {
   if (threads(document).has(id)) threads(document).map(id).set('resolved', resolved);
+}
+
+/** Replaces a comment in its place. The new element's signed id names the author again. */
+export function editComment(document: Document, id: string, comment: Comment, text: string): void {
+  const list = threads(document).map(id).list('words');
+  const at = list.indexOf(comment.id) ?? list.length;
+  deleteComment(document, id, comment.id);
+  list.insert(at, encodeComment({ ...comment, ...comment.profile, text }));
 }
 
 /** A thread without comments does not exist. A concurrent reply survives. */

@@ -89,6 +89,15 @@ export const styles = css`
   form {
     margin: 4px 0 0 34px;
   }
+  .own {
+    display: flex;
+  }
+  a {
+    color: var(--thread);
+  }
+  .editing {
+    grid-column: 1 / -1;
+  }
   .draft form {
     margin-inline-start: 0;
   }

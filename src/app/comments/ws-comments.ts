@@ -15,6 +15,7 @@ import {
   beginThread,
   commentLengthMax,
   deleteComment,
+  editComment,
   readThreads,
   reply,
   setResolved,
@@ -32,7 +33,8 @@ import { nameOf } from '../../ui/names.ts';
 import { panelStyles } from '../../ui/panel.styles.ts';
 import { whenOf } from '../../ui/format.ts';
 import { keyNames } from '../../ui/keys.ts';
-import { withMentions } from '../../ui/mentions.ts';
+import { commentText } from '../links/comment-text.ts';
+import { beginEditing, editForm, isEdited } from './edit-form.ts';
 import { strings } from './strings.ts';
 import { styles } from './ws-comments.styles.ts';
 import { contextOf, positionOfThread } from './thread-position.ts';
@@ -211,23 +213,38 @@ export class WsComments extends LitElement {
       this.session !== undefined && isErasedLog(this.session.replica, comment.author)
         ? namingStrings.unverified(signer)
         : signer;
+    const key = `${commentDraftId(this.documentId, thread.id)}/${comment.key}`;
+    const save = (text: string): void => {
+      if (text !== comment.text) this.#transact(document => editComment(document, thread.id, comment, text));
+    };
     return html`<li class="comment">
       <ws-avatar name=${name} colour=${colour}></ws-avatar>
       <p class="who"><b>${who}</b> <span class="when">${whenOf(comment.wallMs, nowMs)}</span></p>
       ${
         known?.self === true && !this.#isReader
-          ? html`<button
-              type="button"
-              class="away"
-              title=${strings.delete}
-              aria-label=${strings.deleteYours}
-              @click=${() => this.#transact(document => deleteComment(document, thread.id, comment.id))}
-            >
-              ${icons.close}
-            </button>`
+          ? html`<span class="own"
+              ><button
+                type="button"
+                class="away"
+                ?hidden=${comment.isCopied}
+                title=${strings.edit}
+                aria-label=${strings.editYours}
+                @click=${() => void beginEditing(this, key, comment.text)}
+              >
+                ${icons.rename}</button
+              ><button
+                type="button"
+                class="away"
+                title=${strings.delete}
+                aria-label=${strings.deleteYours}
+                @click=${() => this.#transact(document => deleteComment(document, thread.id, comment.id))}
+              >
+                ${icons.close}
+              </button></span
+            >`
           : nothing
       }
-      <p class="words">${withMentions(comment.text, this.#people.directory)}</p>
+      ${isEdited(this, key) ? editForm(this, this.session, key, save) : html`<p class="words">${this.session ? commentText(comment.text, this.session, this.#people.directory) : comment.text}</p>`}
     </li>`;
   }
 

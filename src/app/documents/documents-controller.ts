@@ -231,7 +231,7 @@ export class DocumentsController {
     if (hash !== this.#address && parseRoute(hash.slice(1)) !== undefined) return;
     this.#usualId = current.documentId;
     this.#address = current.href;
-    if (hash !== current.href) history.replaceState(null, '', current.href);
+    if (hash !== current.href) history.replaceState(history.state, '', current.href);
   }
 
   /**

@@ -26,6 +26,7 @@ import type { Target } from '../../workspace/model/review.ts';
 import { storedTitle } from '../../workspace/model/stored-title.ts';
 import type { Value } from '../../crdt/value.ts';
 import { nameOf } from '../../ui/names.ts';
+import { titleChanged } from '../links/relabel.ts';
 
 /** Does something and returns its inverse; undefined if it changed nothing. */
 export type Step = () => Step | undefined;
@@ -224,6 +225,13 @@ export class Editing<Session extends ContentSession = SpaceSession> {
           tree.set(node, 'title', to);
           tree.set(node, 'when', when);
         });
+      if (node === undefined || this.items.isNested === true)
+        titleChanged(
+          this.session,
+          { documentId: this.documentId, ...(node && { key: keyOf(node) }) },
+          from,
+          to,
+        );
       if (parties.length > 0 && agreedTo !== '') {
         const rename = { node, from: agreedTo, to, by: selfOf(this.session) };
         this.values.transact(document => recordRename(document, rename, parties, directoryOf(this.session)));

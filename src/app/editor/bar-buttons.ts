@@ -66,7 +66,6 @@ export function barButtons(view: EditorView, isDocked: boolean): TemplateResult[
     });
   };
   const isCell = caretCell(state) !== undefined;
-  if (main.empty && !isDocked && !isCell) return [button('editLink', labels.editLink, askForLink)];
   const style = isDocked ? 'Aa' : labels[lineStyleOf(state)];
   const comment = main.empty ? undefined : state.facet(commentCommand);
   return [

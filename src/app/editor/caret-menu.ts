@@ -24,6 +24,8 @@ export interface Choice {
   readonly insert?: string;
   /** Runs after that. */
   readonly run?: (view: EditorView) => void;
+  /** What was typed leaves no other choice, so the menu takes this one by itself. */
+  readonly isSettled?: boolean;
 }
 
 export interface MenuSource {
@@ -33,8 +35,8 @@ export interface MenuSource {
   readonly opensAfter: (line: string) => boolean;
   /** For screen readers. */
   readonly name: string;
-  /** The choices that match what was typed since, which is in lower case. */
-  readonly choices: (state: EditorState, typed: string) => readonly Choice[];
+  /** The choices that match what was typed since, in lower case and as `written`. */
+  readonly choices: (state: EditorState, typed: string, written: string) => readonly Choice[];
 }
 
 export const menuSource = Facet.define<MenuSource>();
@@ -66,7 +68,8 @@ function openFor(state: EditorState, source: Menu, from: number, chosen: number)
   if ((!main.empty && source.opening !== '') || main.head < begin || main.head > state.doc.lineAt(from).to)
     return null;
   if (state.sliceDoc(from, begin) !== source.opening) return null;
-  const found = source.choices(state, state.sliceDoc(begin, main.head).toLowerCase());
+  const written = state.sliceDoc(begin, main.head);
+  const found = source.choices(state, written.toLowerCase(), written);
   return found.length === 0 ? null : { source, from, found, chosen: Math.min(chosen, found.length - 1) };
 }
 
@@ -131,6 +134,10 @@ const list = ViewPlugin.fromClass(
     update(update: ViewUpdate): void {
       const open = update.state.field(menu);
       if (open !== update.startState.field(menu, false)) this.#show(open);
+      const settled = open?.found.find(({ isSettled }) => isSettled === true);
+      // The editor allows no edit during its update.
+      if (open && settled)
+        queueMicrotask(() => this.#view.state.field(menu) === open && insert(this.#view, open, settled));
     }
     destroy(): void {
       this.#view.dom.removeEventListener('focusout', this.#left);
@@ -288,6 +295,10 @@ const theme = EditorView.theme({
   '.cm-menu li[aria-selected=true]': { background: 'var(--thread-soft)' },
   '.cm-menu span': {
     flex: 'none',
+    maxWidth: '45%',
+    overflow: 'hidden',
+    textOverflow: 'ellipsis',
+    whiteSpace: 'nowrap',
     marginInlineStart: 'auto',
     color: 'var(--ink-3)',
     fontFamily: 'var(--mono)',

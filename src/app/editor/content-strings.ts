@@ -8,7 +8,6 @@ export const contentStrings = {
   bothSides: t('editor.bothSides', 'Written on both sides'),
   linkedFrom: t('editor.linkedFrom', 'Linked from'),
   linkToDocument: t('editor.linkToDocument', 'Link to a document'),
-  openLink: t('editor.openLink', 'Ctrl- or Cmd-click opens it'),
   remotePicture: t(
     'editor.remotePicture',
     'A picture from elsewhere. It is not loaded, so that nobody learns who reads this.',

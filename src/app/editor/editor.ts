@@ -29,6 +29,7 @@ import { markdownIn } from './transfer/copy.ts';
 import './ws-note.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
 import { nameOf } from '../../ui/names.ts';
+import type { ScrollPlace } from '../shell/places.ts';
 
 export interface PageEditor {
   /** For code in separate chunks. It is replaced if the look becomes plainer. */
@@ -42,8 +43,10 @@ export interface PageEditor {
   readThread(thread: string | undefined, reveal: boolean): void;
   /** Selects a range of the text and scrolls to it. */
   reveal(from: number, to: number): void;
-  /** Where the text begins that is at the top of the window. */
-  positionAtTop(): number;
+  /** The line that is at the top of the window, or `downPx` below it. */
+  place(downPx?: number): ScrollPlace;
+  /** Scrolls there, without taking the focus. */
+  scrollToPlace(place: ScrollPlace): void;
   /** Puts this position at the top of the window, and the caret there. */
   goOnAt(position: number): void;
   /** Adds extensions that were loaded later. */
@@ -245,8 +248,19 @@ export function openEditor(options: PageEditorOptions): PageEditor {
       });
       view.focus();
     },
-    positionAtTop: () =>
-      view.lineBlockAtHeight(view.scrollDOM.getBoundingClientRect().top + topMargin - view.documentTop).from,
+    place: (downPx = topMargin) => {
+      const top = view.scrollDOM.getBoundingClientRect().top - view.documentTop;
+      const block = view.lineBlockAtHeight(top + downPx);
+      return { at: block.from, belowPx: block.top - top };
+    },
+    scrollToPlace: ({ at, belowPx }) => {
+      const line = view.state.doc.lineAt(Math.min(at, view.state.doc.length));
+      view.dispatch({
+        // A caret would open a table's cell, or show a fence.
+        ...(marksOf(line.text).heading !== '' && { selection: { anchor: line.to } }),
+        effects: EditorView.scrollIntoView(line.from, { y: 'start', yMargin: belowPx - spaceAbove }),
+      });
+    },
     goOnAt: position => {
       const line = view.state.doc.lineAt(Math.min(position, view.state.doc.length));
       view.dispatch({

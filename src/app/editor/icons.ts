@@ -8,6 +8,7 @@ export const icons = {
   link: icon(
     svg`<path d="M10 13a5 5 0 0 0 7.54.54l3-3a5 5 0 0 0-7.07-7.07l-1.72 1.71"/><path d="M14 11a5 5 0 0 0-7.54-.54l-3 3a5 5 0 0 0 7.07 7.07l1.71-1.71"/>`,
   ),
+  pageLink: icon(svg`<path d="M8 4H4v16h4M16 4h4v16h-4M9 12h6"/>`),
   comment: icon(svg`<path d="M21 15a2 2 0 0 1-2 2H7l-4 4V5a2 2 0 0 1 2-2h14a2 2 0 0 1 2 2z"/>`),
   indent: icon(svg`<path d="M3 5h18M11 12h10M3 19h18M3 9l4 3-4 3"/>`),
   outdent: icon(svg`<path d="M3 5h18M11 12h10M3 19h18M7 9l-4 3 4 3"/>`),

@@ -1,18 +1,19 @@
 /**
- * Links open with Mod-click. One to another site opens in a window that knows nothing about this
+ * Links open with a click or a tap. One to another site opens in a window that knows nothing about this
  * one; one to a document of this space opens here.
  */
 import { syntaxTree } from '@codemirror/language';
 import { Facet, type EditorState } from '@codemirror/state';
-import { EditorView, type Command } from '@codemirror/view';
+import { ViewPlugin, type Command } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import type { DocumentId } from '../../base/ids.ts';
-import { imageIdOf } from '../images/image-store.ts';
-import { safeHref } from '../../workspace/export/safe-href.ts';
+import { hrefOfAddress, isAppHref, type HrefOf } from '../links/address.ts';
 import { definitionsOf, targetOf } from '../../workspace/text/syntax/link-targets.ts';
 
-/** The address of a document of this space. */
-export const documentHref = Facet.define<(id: DocumentId) => string>();
+/** Where the documents, headings and cards of this space are. */
+export const hrefOfTargets = Facet.define<HrefOf, HrefOf | undefined>({ combine: values => values[0] });
+
+/** The elements that are drawn as links. */
+export const linkSelector = '.md-link, .md-url, .md-table-box a[href]';
 
 const names = new Set(['Link', 'Image', 'Autolink', 'URL']);
 
@@ -26,33 +27,38 @@ export function addressAround(state: EditorState, at: number): string | undefine
   return found;
 }
 
-/** Follows the link around `at`. */
-function followAt({ state }: EditorView, at: number): boolean {
+export function hrefAround(state: EditorState, at: number): string | undefined {
   const address = addressAround(state, at);
-  if (address === undefined) return false;
-  const id = imageIdOf(address);
-  const href = id === undefined ? safeHref(address) : state.facet(documentHref)[0]?.(id);
+  return address === undefined ? undefined : hrefOfAddress(address, state.facet(hrefOfTargets));
+}
+
+function open(href: string | undefined): boolean {
   if (href === undefined) return false;
-  if (id === undefined) window.open(href, '_blank', 'noopener,noreferrer');
-  else location.hash = href;
+  if (isAppHref(href)) location.assign(href);
+  else window.open(href, '_blank', 'noopener,noreferrer');
   return true;
 }
 
 /** Follows the link at the caret. */
-const follow: Command = view => {
-  const { head } = view.state.selection.main;
-  return followAt(view, head) || followAt(view, Math.max(0, head - 1));
+const follow: Command = ({ state }) => {
+  const { head } = state.selection.main;
+  return open(hrefAround(state, head) ?? hrefAround(state, Math.max(0, head - 1)));
 };
 
 /** These come after the keys of tasks: on a line with a box, the same keys tick the box. */
 export const linkKeys = [{ key: 'Mod-Enter', run: follow }];
 
-export const links = EditorView.domEventHandlers({
-  mousedown(event, view) {
-    if (event.button !== 0 || !(event.metaKey || event.ctrlKey)) return false;
-    const at = view.posAtCoords({ x: event.clientX, y: event.clientY });
-    if (at === null || !followAt(view, at)) return false;
+/** A press on a link moves no caret, so it opens neither a table's cell nor a phone's keyboard. */
+export const links = ViewPlugin.define(view => {
+  const press = (event: MouseEvent): void => {
+    const link = (event.target as Element).closest(linkSelector);
+    if (link === null || event.button !== 0 || event.shiftKey || event.altKey || event.defaultPrevented)
+      return;
     event.preventDefault();
-    return true;
-  },
+    event.stopPropagation();
+    if (event.type === 'click')
+      open(link.getAttribute('href') ?? hrefAround(view.state, view.posAtDOM(link)));
+  };
+  for (const type of ['mousedown', 'click'] as const) view.scrollDOM.addEventListener(type, press, true);
+  return {};
 });

@@ -1,45 +1,18 @@
 /**
- * Links from page to page. `[[` offers the documents of the space by name, and writes an ordinary
+ * Links within a space. `[[` offers its documents, headings and cards by name, and writes an ordinary
  * link, `[Ferry notes](peerloom:ID)`. It goes on leading there when that page gets another name. At
  * the end a page shows which others have such a link to it.
  */
-import { Facet, StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state';
+import { StateEffect, StateField, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
-import { containsWords } from '../../base/text-match.ts';
-import type { DocumentId } from '../../base/ids.ts';
-import { escapeInline } from '../../space/pages/escape.ts';
-import { addressOf } from '../images/image-store.ts';
-import { menuSource, type Choice } from './caret-menu.ts';
+import type { LinkChoice } from '../links/choices.ts';
+import { menuSource } from './caret-menu.ts';
+import { isInCode } from './transfer/surroundings.ts';
 import { side } from './theme.ts';
 import { contentStrings } from './content-strings.ts';
 
-export interface LinkedDocument {
-  readonly documentId: DocumentId;
-  /** What it is called. */
+interface LinkingPage {
   readonly shown: string;
-}
-
-/** The documents that a page can link to. */
-const documents = Facet.define<() => readonly LinkedDocument[]>();
-
-/** Typing another letter narrows the list. */
-const choicesMax = 8;
-
-function choices(state: EditorState, typed: string): Choice[] {
-  // Someone who types the closing bracket means literal brackets.
-  if (typed.includes(']')) return [];
-  return state
-    .facet(documents)
-    .flatMap(list => list())
-    .filter(({ shown }) => containsWords(shown, typed))
-    .slice(0, choicesMax)
-    .map(({ documentId, shown }) => ({
-      label: shown,
-      insert: `[${escapeInline(shown)}](${addressOf(documentId)})`,
-    }));
-}
-
-interface LinkingPage extends LinkedDocument {
   readonly href: string;
 }
 
@@ -102,9 +75,16 @@ const theme = EditorView.theme({
   },
 });
 
-export const pageLinks = (list: () => readonly LinkedDocument[]): Extension => [
-  documents.of(list),
-  menuSource.of({ opening: '[[', opensAfter: () => true, name: contentStrings.linkToDocument, choices }),
+export const pageLinks = (choices: (written: string) => readonly LinkChoice[]): Extension => [
+  menuSource.of({
+    opening: '[[',
+    opensAfter: () => true,
+    name: contentStrings.linkToDocument,
+    choices: (state, _typed, written) =>
+      isInCode(state)
+        ? []
+        : choices(written).map(one => ({ ...one, isSettled: one.isExact && written.endsWith(']]') })),
+  }),
   linkedFrom,
   theme,
 ];

@@ -1,11 +1,10 @@
 /**
- * The bar with the formatting buttons and the link form. With a mouse it floats over the selection, a
- * link or a table. On a touch screen it sits above the keyboard for as long as the person writes.
+ * The bar with the formatting buttons and the link form. With a mouse it floats over the selection
+ * or a table. On a touch screen it sits above the keyboard for as long as the person writes.
  */
 import { nothing, render } from 'lit';
 import { EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import { barButtons } from './bar-buttons.ts';
-import { linkAt } from './link-edits.ts';
 import { linkForm, linkFormAsked } from './link-form.ts';
 import { focusCaret } from './preview/cell-editor.ts';
 import { caretCell, elementOfCell } from './preview/tables.ts';
@@ -19,7 +18,6 @@ class Bar {
   /** The person types an address. */
   #isLinking = false;
   #isPressed = false;
-  #isAtLink = false;
   readonly #ended = new AbortController();
 
   constructor(view: EditorView) {
@@ -46,9 +44,6 @@ class Bar {
     this.#draw();
   }
   update({ selectionSet, focusChanged, docChanged, geometryChanged, transactions }: ViewUpdate): void {
-    if (selectionSet || docChanged)
-      this.#isAtLink =
-        transactions.some(one => one.isUserEvent('select')) && linkAt(this.#view) !== undefined;
     if (transactions.some(({ effects }) => effects.some(effect => effect.is(linkFormAsked))))
       queueMicrotask(() => this.#beginLinking());
     else if (selectionSet || focusChanged || docChanged || geometryChanged) this.#draw();
@@ -73,7 +68,7 @@ class Bar {
     const isWanted =
       touchScreen.matches ||
       caretCell(state) !== undefined ||
-      (!this.#isPressed && (!state.selection.main.empty || this.#isAtLink));
+      (!this.#isPressed && !state.selection.main.empty);
     return isWanted && contentDOM.contains(root.activeElement);
   }
 

@@ -30,6 +30,9 @@ const styles = (Object.keys(lineMarks) as LineStyle[]).map(style =>
   ),
 );
 const link = choiceOf('link', 'objects', askForLink);
+const pageLink = choiceOf('pageLink', 'objects', view =>
+  view.dispatch(view.state.replaceSelection('[['), { userEvent: 'input.type' }),
+);
 
 /** Writes a block with the caret between its two parts. Dashes directly below text would make a heading. */
 const block =
@@ -54,6 +57,7 @@ function blocks(state: EditorState): BlockChoice[] {
     ...styles.slice(1),
     choiceOf('table', 'objects', view => view.dispatch(insertTable(view.state))),
     link,
+    ...(state.facet(menuSource).some(({ opening }) => opening === '[[') ? [pageLink] : []),
     ...(picture ? [choiceOf('picture', 'objects', picture)] : []),
     ...(state.facet(attachFiles) ? [choiceOf('file', 'objects', chooseAttachments)] : []),
     choiceOf('code', 'text', block('```\n', '\n```')),

@@ -24,6 +24,8 @@ import type { ContentSession } from '../session/space-session.ts';
 import { ImageStore } from '../images/image-store.ts';
 import { tell } from '../../ui/tell.ts';
 import { nameOf } from '../../ui/names.ts';
+import { hrefOfTargets } from './links.ts';
+import { hrefIn } from '../session/route.ts';
 
 const small = Prec.high(
   EditorView.theme({
@@ -71,6 +73,7 @@ export class WsNote extends LitElement implements Attaching {
     const extensions = [
       imageStore === undefined ? [] : intake({ imageStore, report }),
       editorExtensions(markdown, this.label),
+      session === undefined ? [] : hrefOfTargets.of(hrefIn(session.spaceId)),
       restingCaret,
       small,
       preview,
@@ -90,7 +93,7 @@ export class WsNote extends LitElement implements Attaching {
     });
     this.#view = view;
     load.writingAids().then(
-      ({ noteAids }) => view.dispatch({ effects: StateEffect.appendConfig.of(noteAids(session)) }),
+      ({ textAids }) => view.dispatch({ effects: StateEffect.appendConfig.of(textAids(session)) }),
       (error: unknown) => console.error(error),
     );
     // Escape closes the dialog around a note, so it cannot also be the way out of the editor.

@@ -17,6 +17,7 @@ import { ImageStore, type StoredImage } from '../images/image-store.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { dataUrlOf, htmlFile } from '../page/as-html.ts';
 import { pathsOf, relativePath, type ExportPaths } from './export-paths.ts';
+import { withCurrentSlugs } from '../links/targets.ts';
 
 const jsonVersion = 1;
 
@@ -43,7 +44,7 @@ const types: Readonly<Record<Format, string>> = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
   csv: 'text/csv',
 };
-const pictureNames = /peerloom:([0-9a-f]{32})/g;
+const pictureNames = /peerloom:([0-9a-f]{32})(#[^()<>\s]*)?/g;
 const extension = (image: StoredImage): string =>
   image.info.type.replace(/^image\//, '').replace('jpeg', 'jpg');
 
@@ -66,11 +67,11 @@ function besidePictures(
   files: ReadonlyMap<string, string> = new Map(),
   from = '',
 ): string {
-  return text.replace(pictureNames, (name, id: string) => {
+  return text.replace(pictureNames, (name, id: string, part: string | undefined) => {
     const [image, file] = [pictures.get(id), files.get(id)];
     if (image !== undefined) return relativePath(from, `pictures/${id}.${extension(image)}`);
     // A name may have spaces.
-    return file === undefined ? name : `<${relativePath(from, file)}>`;
+    return file === undefined ? name : `<${relativePath(from, file)}${part ?? ''}>`;
   });
 }
 
@@ -123,7 +124,7 @@ export async function exportDocument(
   const content = await contentOf(kind);
   if (content === undefined) return undefined;
   if (format === 'xlsx' || format === 'csv') return asRows(session, document, content, format);
-  const markdown = content.asMarkdown(session, documentId, title);
+  const markdown = withCurrentSlugs(session, documentId, content.asMarkdown(session, documentId, title));
   const pictures = picturesOf(markdown, imageStore);
   const name = fileNameOf(storedTitleOf(document), ends[format]);
   if (format === 'markdown' && pictures.size > 0) {
@@ -135,7 +136,7 @@ export async function exportDocument(
     format === 'markdown'
       ? markdown
       : format === 'html'
-        ? htmlFile(storedTitleOf(document), markdown, imageStore)
+        ? await htmlFile(storedTitleOf(document), markdown, imageStore)
         : json({
             peerloom: 'document',
             version: jsonVersion,
@@ -216,12 +217,12 @@ export async function exportSpace(
     const content = await contentOf(kind);
     const file = fileOf.get(documentId);
     if (content === undefined || file === undefined) continue;
-    const markdown = content.asMarkdown(session, documentId, title);
+    const markdown = withCurrentSlugs(session, documentId, content.asMarkdown(session, documentId, title));
     const own = picturesOf(markdown, imageStore);
     for (const [id, image] of own) pictures.set(id, image);
     const folder = file.slice(0, Math.max(0, file.lastIndexOf('/')));
     if (format === 'html') {
-      files[file] = bytesOf(htmlFile(title, markdown, imageStore, hrefFrom(file)));
+      files[file] = bytesOf(await htmlFile(title, markdown, imageStore, hrefFrom(file)));
       continue;
     }
     const known = { id: documentId, kind, ...(documentId === session.firstPage && { first: true }) };

@@ -219,7 +219,7 @@ describe('exported HTML is inert', () => {
     expect(fragment.textContent).toContain('<script>harmed=2</script>');
   });
 
-  test('a page that is too slow to parse is exported as plain text, without blocking', () => {
+  test('a page that is too slow to parse is exported as plain text, without blocking', async () => {
     for (const text of [
       'word '.repeat(700_000),
       `${'>'.repeat(50_000)} deep`,
@@ -229,7 +229,7 @@ describe('exported HTML is inert', () => {
       expect(fragment.textContent.length).toBeGreaterThan(0);
       expect(fragment.querySelectorAll('img, script, a').length).toBe(0);
     }
-    const file = htmlFile('</title><script>harmed=1</script>', 'x', imageStore);
+    const file = await htmlFile('</title><script>harmed=1</script>', 'x', imageStore);
     expect(new DOMParser().parseFromString(file, 'text/html').querySelector('script')).toBeNull();
   });
 });

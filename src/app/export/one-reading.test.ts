@@ -154,6 +154,8 @@ function plain(box: HTMLElement): string {
     for (const name of ['class', 'start', 'align'])
       if (name !== 'start' || one.getAttribute(name) === '1')
         if (name !== 'align' || one.getAttribute(name) === 'left') one.removeAttribute(name);
+  // The judge names a block's language in a class.
+  for (const code of box.querySelectorAll('[data-info]')) code.removeAttribute('data-info');
   for (const code of box.querySelectorAll('pre > code'))
     code.textContent = code.textContent.replace(/\n$/, '');
   for (const input of box.querySelectorAll('input')) input.replaceWith(input.checked ? '[x]' : '[ ]');

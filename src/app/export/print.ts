@@ -12,8 +12,12 @@ import { fragmentOf } from '../page/as-html.ts';
 import { withVersions } from '../merge/with-versions.ts';
 import './print.css';
 import { headTitleLine } from '../page/title-line.ts';
+import { finishBlocks } from '../technical/finish.ts';
+import '../../ui/technical.css';
 
 let sheet: HTMLElement | undefined;
+/** Its code has colours, and its formulas are typeset. */
+let finished: Promise<void> | undefined;
 
 export function layOut(
   session: SpaceSession,
@@ -35,10 +39,13 @@ export function layOut(
   if (page?.legend)
     sheet.append(Object.assign(document.createElement('small'), { textContent: page.legend }));
   document.body.append(sheet);
+  // Without its chunks, code is printed in black and a formula as its source.
+  finished = finishBlocks(sheet).catch(console.error);
 }
 
-/** Its pictures can be drawn. */
+/** Its pictures, code and formulas can be drawn. */
 export async function decoded(): Promise<void> {
+  await finished;
   const images = [...(sheet?.querySelectorAll('img') ?? [])];
   await Promise.all(images.map(image => image.decode().catch(() => undefined)));
 }

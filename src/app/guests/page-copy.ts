@@ -14,7 +14,14 @@ function nodesOf({ childNodes }: Node): PageNode[] {
   return [...childNodes].flatMap((node): PageNode[] => {
     if (node instanceof Text) return [node.data];
     if (node instanceof HTMLInputElement) return [node.checked ? '☑ ' : '☐ '];
+    if (node instanceof MathMLElement) {
+      const attributes = new URLSearchParams([...node.attributes].map(({ name, value }) => [name, value]));
+      return [[node.localName, nodesOf(node), attributes.toString()]];
+    }
     if (!(node instanceof HTMLElement)) return [];
+    if (node.matches('.code-head')) return [['header', [], node.dataset.language ?? '']];
+    if (node.matches('[class^=code-], [class^=callout], [class^=formula]'))
+      return [[node.localName, nodesOf(node), node.className]];
     const href = safeHref(node.getAttribute('href') ?? '');
     if (node.localName === 'a' && href === undefined) return nodesOf(node);
     const detail = href ?? node.getAttribute('start') ?? node.getAttribute('value');
@@ -29,16 +36,18 @@ export async function copyPage(
   session: SpaceSession,
   { documentId, title }: ListedDocument,
 ): Promise<PageCopy> {
-  const [{ blocksOf }, { withVersions }, { headTitleLine }] = await Promise.all([
+  const [{ blocksOf }, { withVersions }, { headTitleLine }, { finishBlocks }] = await Promise.all([
     import('../page/page-elements.ts'),
     import('../merge/with-versions.ts'),
     import('../page/title-line.ts'),
+    import('../technical/finish.ts'),
   ]);
   const { text, mark } = withVersions(session, session.pageOf(documentId));
   const article = document.createElement('article');
   for (const { element } of blocksOf({ text, picture: () => undefined })) article.append(element);
   mark(article);
   headTitleLine(article);
+  await finishBlocks(article);
   // The first line of the source may be a comment, which readers do not see.
   const firstLine = truncate(article.firstElementChild?.textContent ?? '', 80);
   return {

@@ -12,7 +12,8 @@ export interface ReadImage {
 
 /** Undefined: this browser cannot read the file as a picture. */
 export async function readImage(file: Blob): Promise<ReadImage | undefined> {
-  const url = URL.createObjectURL(file.type === 'image/svg+xml' ? await sizedSvg(file) : file);
+  const url =
+    file.type === 'image/svg+xml' ? await dataUrlOf(await sizedSvg(file)) : URL.createObjectURL(file);
   const close = (): void => URL.revokeObjectURL(url);
   const image = new Image();
   image.src = url;
@@ -26,6 +27,12 @@ export async function readImage(file: Blob): Promise<ReadImage | undefined> {
   if (width > 0 && height > 0) return { image, width, height, close };
   close();
   return undefined;
+}
+
+/** Behind an object URL, an SVG with HTML labels, as diagram editors write them, would taint the canvas. */
+async function dataUrlOf(svg: Blob): Promise<string> {
+  const bytes = new Uint8Array(await svg.arrayBuffer());
+  return `data:image/svg+xml;base64,${btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(''))}`;
 }
 
 /** Many SVGs have an aspect ratio but no size. Browsers then choose one themselves, or use none. */

@@ -5,7 +5,7 @@
 import { scriptUrl } from '../../ui/trusted.ts';
 import type { FitAnswer, FitRequest } from './fit-image.worker.ts';
 import workerUrl from './fit-image.worker.ts?worker&url';
-import { readImage } from './read-image.ts';
+import { readImage, type ReadImage } from './read-image.ts';
 
 export type Shrunk =
   | {
@@ -30,7 +30,7 @@ async function readHere(file: Blob): Promise<Shrunk> {
   const read = await readImage(file);
   if (read === undefined) return { ok: false, reason: 'unreadable' };
   try {
-    const drawing = await createImageBitmap(read.image);
+    const drawing = await bitmapOf(read);
     return (await ask({ file, drawing }, [drawing])) ?? { ok: false, reason: 'unreadable' };
   } catch (error) {
     // Some SVGs taint the canvas, so their pixels cannot be read.
@@ -39,6 +39,14 @@ async function readHere(file: Blob): Promise<Shrunk> {
   } finally {
     read.close();
   }
+}
+
+/** By way of a canvas, since a bitmap that is made directly of an SVG with HTML labels counts as tainted. */
+function bitmapOf({ image, width, height }: ReadImage): Promise<ImageBitmap> {
+  if (!image.src.startsWith('data:image/svg')) return createImageBitmap(image);
+  const canvas = new OffscreenCanvas(width, height);
+  canvas.getContext('2d')?.drawImage(image, 0, 0, width, height);
+  return createImageBitmap(canvas);
 }
 
 /** After this long without a picture, the Worker ends. */

@@ -290,7 +290,7 @@ export class Delivery {
   #folder(catalogue: Document, folder: IncomingFolder): OpId | undefined {
     let parent: OpId | undefined;
     for (const { key, title } of folder) {
-      parent = this.#folders.get(key) ?? addFolder(catalogue, title, parent);
+      parent = this.#folders.get(key) ?? addFolder(catalogue, title, parent, { closed: true });
       this.#folders.set(key, parent);
     }
     return parent;

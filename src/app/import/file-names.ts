@@ -39,6 +39,8 @@ export class FileNames {
   readonly #byAlias = new Map<string, string[]>();
   readonly #exact: ReadonlySet<string>;
   readonly #paths = new Map<string, string>();
+  /** By folder. */
+  #firstPages: ReadonlyMap<string, string> | undefined;
 
   constructor(paths: readonly string[]) {
     this.#exact = new Set(paths);
@@ -58,9 +60,24 @@ export class FileNames {
   linked(address: string, from: string): string | undefined {
     const file = plainAddress(address);
     const beside = cleanPath(file.startsWith('/') ? file : folderOf(from) + file);
-    return this.#exact.has(beside)
-      ? beside
-      : (this.#paths.get(beside.toLowerCase()) ?? this.named(file, from) ?? this.#withoutFolders(file));
+    if (this.#exact.has(beside)) return beside;
+    // Sites leave out the extension, and show a folder as its README.
+    const found = ['', '.md', '/readme.md', '/index.md'].map(end =>
+      this.#paths.get(cleanPath(beside + end).toLowerCase()),
+    );
+    return found.find(path => path !== undefined) ?? this.named(file, from) ?? this.#withoutFolders(file) ?? this.#firstPageIn(beside);
+  }
+
+  /** A link cannot lead to a folder here, so it leads to the page that the folder begins with. */
+  #firstPageIn(folder: string): string | undefined {
+    this.#firstPages ??= new Map(
+      [...this.#exact]
+        .filter(path => /\.md$/i.test(path))
+        .sort()
+        .reverse()
+        .map(path => [cleanPath(folderOf(path)), path]),
+    );
+    return this.#firstPages.get(folder);
   }
 
   /** A file that was chosen by itself has lost the folders that the address names. */

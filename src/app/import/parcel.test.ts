@@ -38,7 +38,7 @@ test('a vault of Obsidian: names become links, pictures are found, settings stay
     ['Home', 'Lake', 'Trips/Summer', 'Trips/Лето'].map(name => `Vault/${name}.md`),
   );
   expect(textOf(documents, 'Home')).toContain(
-    `See [Lake](${link('Lake')}), [the summer](${link('Summer')}) and [Lake > Shore](${link('Lake')}).`,
+    `See [Lake](${link('Lake')}), [the summer](${link('Summer')}) and [Lake > Shore](${link('Lake')}#shore).`,
   );
   expect(textOf(documents, 'Home')).toContain(
     '{Pasted image 20260304|Vault/files/Pasted image 20260304.png}',

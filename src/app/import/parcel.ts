@@ -213,7 +213,7 @@ export class Parcel {
   }
   /** Older exports do not say which id a document had; a link to it has its name. */
   #exportedTarget(address: string, label: string, from: string): Target | undefined {
-    const [, id = ''] = /^<?peerloom:([0-9a-f]{32})>?$/.exec(address) ?? [];
+    const [, id = ''] = /^<?peerloom:([0-9a-f]{32})(?:#[^>]*)?>?$/.exec(address) ?? [];
     const picture = this.#reader.exportedPictures.get(id) ?? this.#pictureFiles.get(id);
     if (picture !== undefined) return { picture };
     if (id === '') return isBeside(address) ? this.#target(this.#names.linked(address, from)) : undefined;

@@ -25,7 +25,7 @@ test.each([
   ['a name in brackets', 'See [[Lake]].', `See [Lake](${link}).`],
   ['with words of its own', 'See [[Lake|the *water*]].', `See [the \\*water\\*](${link}).`],
   ['in a table', '| a |\n| - |\n| [[Lake\\|water]] |', `| a |\n| - |\n| [water](${link}) |`],
-  ['to a part of a page', '[[Lake#Shore]]', `[Lake > Shore](${link})`],
+  ['to a part of a page', '[[Lake#Shore]]', `[Lake > Shore](${link}#shore)`],
   ['a page within a page', '![[Lake]]', `[Lake](${link})`],
   ['a picture', '![Map](map.png)', '{Map|map.png}'],
   ['a picture of Obsidian, with a width', '![[map.png|300]]', '{map|map.png}'],

@@ -15,6 +15,7 @@ import { pictureAddress } from '../clipboard/clip.ts';
 import { isBeside } from '../documents/file-names.ts';
 import type { Piece } from '../documents/incoming.ts';
 import { longParagraphs } from '../../workspace/text/syntax/long-paragraphs.ts';
+import { slugOf } from '../../workspace/text/headings.ts';
 
 export interface Referred {
   readonly pieces: readonly Piece[];
@@ -128,6 +129,14 @@ function joined(pieces: readonly Piece[]): readonly Piece[] {
 const linkInHtml = /\[([^[\]\n]{0,500})\]\(([^()\s]+)\)/g;
 
 const labelOf = (text: string): string => text.slice(1, -1).trim().replace(/\s+/g, ' ').toLowerCase();
+
+/** The `#part` of an address, if it has one. A card gets a new key here, so its link names it by its label. */
+function partOf(address: string, label: string): string {
+  const part = /#([^#<>]+)>?$/.exec(address)?.[1];
+  if (part === undefined) return '';
+  if (/^[0-9a-f]{32}\.\d+$/.test(part)) return `#${slugOf(label)}`;
+  return `#${/[\s()]/.test(part) ? slugOf(part) : part}`;
+}
 
 class References {
   readonly #text: string;
@@ -244,7 +253,14 @@ class References {
   }
   #replaceAddress(node: SyntaxNode, documentId: DocumentId): void {
     const url = node.getChild('URL');
-    if (url !== null) this.#edits.push({ from: url.from, to: url.to, insert: `peerloom:${documentId}` });
+    if (url === null) return;
+    const [open, close] = node.getChildren('LinkMark');
+    const label = open && close ? this.#text.slice(open.to, close.from) : '';
+    this.#edits.push({
+      from: url.from,
+      to: url.to,
+      insert: `peerloom:${documentId}${partOf(this.#at(url), label)}`,
+    });
   }
 
   /** `[[Page#Part|label]]`; with `!` before it a picture, or a page that is shown within this one. */
@@ -256,7 +272,12 @@ class References {
     // The `#` of "C# notes" begins no heading.
     const [file = '', part] = named(name.trim()) === undefined ? name.split('#') : [name];
     // A link within the page itself.
-    if (file.trim() === '') return;
+    const fragment = part === undefined || part.startsWith('^') ? '' : `#${slugOf(part.trim())}`;
+    if (file.trim() === '') {
+      const insert = `[${escapeInline(label ?? part ?? '')}](${fragment})`;
+      if (fragment.length > 1) this.#edits.push({ from: node.from, to: node.to, insert });
+      return;
+    }
     const target = named(file.trim());
     if (target === undefined) {
       this.#lost++;
@@ -278,7 +299,7 @@ class References {
     this.#edits.push({
       from: node.from,
       to: node.to,
-      insert: `[${escapeInline(shown.trim())}](peerloom:${target.documentId})`,
+      insert: `[${escapeInline(shown.trim())}](peerloom:${target.documentId}${fragment})`,
     });
   }
 

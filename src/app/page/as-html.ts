@@ -8,13 +8,15 @@ import { blocksOf } from './page-elements.ts';
 import { rightToLeft } from '../editor/right-to-left.ts';
 import type { ImageStore, StoredImage } from '../images/image-store.ts';
 import { headTitleLine } from './title-line.ts';
+import type { HrefOf } from '../links/address.ts';
+import { finishBlocks } from '../technical/finish.ts';
+import { technicalStyles } from '../technical/styles.ts';
+import { headingsOf } from '../../workspace/text/headings.ts';
 
 /** Longer than a book, and the browser lays it all out at once: such a text stays plain. */
 const textUnitsMax = 4 * 1024 * 1024;
 
-/** `hrefOf`: where another document is; undefined: its name alone is shown. */
-type HrefOf = (id: DocumentId) => string | undefined;
-
+/** `hrefOf`: where a place in the space is; undefined: its name alone is shown. */
 export function fragmentOf(text: string, imageStore: ImageStore, hrefOf?: HrefOf): DocumentFragment {
   const fragment = document.createDocumentFragment();
   if (text.length > textUnitsMax) {
@@ -41,7 +43,7 @@ export function htmlOf(text: string, imageStore: ImageStore, hrefOf?: HrefOf): s
   return box.innerHTML;
 }
 
-/** Other programs know neither our classes nor checkboxes. */
+/** Other programs know neither our checkboxes nor most of our classes. */
 function makePlain(fragment: DocumentFragment, hasDirections: boolean): void {
   for (const label of fragment.querySelectorAll('label')) {
     const [box, text] = [label.querySelector('input'), label.querySelector('span')];
@@ -59,7 +61,7 @@ function makePlain(fragment: DocumentFragment, hasDirections: boolean): void {
     delete cell.dataset.at;
   }
   for (const element of fragment.querySelectorAll('[class], [target], [dir]')) {
-    element.removeAttribute('class');
+    if (!element.matches('.formula, .formula *, .callout, .callout-title')) element.removeAttribute('class');
     element.removeAttribute('target');
     if (!hasDirections) element.removeAttribute('dir');
   }
@@ -73,7 +75,9 @@ export function dataUrlOf({ bytes, info }: StoredImage): string {
   return `data:${info.type};base64,${btoa(binary)}`;
 }
 
-const style = `:root{color-scheme:light dark}body{max-width:42rem;margin:3rem auto;padding:0 1.5rem;font:17px/1.65 Georgia,serif;overflow-wrap:anywhere}
+const style = `:root{color-scheme:light dark;--ui:system-ui,sans-serif;--shade:#8881;--ink-3:light-dark(#666,#aaa);--thread:light-dark(#069,#7bd);
+--safe:light-dark(#275,#7c9);--waiting:light-dark(#951,#eb6);--broken:light-dark(#b33,#e87);--peer-7:light-dark(#75a,#bae)}
+body{max-width:42rem;margin:3rem auto;padding:0 1.5rem;font:17px/1.65 Georgia,serif;overflow-wrap:anywhere}
 h1,h2,h3{line-height:1.25}pre,code{font:0.86em/1.5 ui-monospace,monospace}pre{overflow-x:auto;white-space:pre-wrap}img{max-width:100%;height:auto}
 table{border-collapse:collapse}th,td{padding:.35em .9em;border-bottom:1px solid #8884;text-align:start;vertical-align:top}[align=right]{text-align:right}[align=center]{text-align:center}
 blockquote{margin-inline:0;padding-inline-start:1.2em;border-inline-start:3px solid #8886}li:has(>input){list-style:none}li>input{margin:0;margin-inline:-1.4em .5em}sup{line-height:0}`;
@@ -81,7 +85,12 @@ blockquote{margin-inline:0;padding-inline-start:1.2em;border-inline-start:3px so
 /**
  * A whole file. Its own Content Security Policy lets nothing run and nothing load, no matter who opens it.
  */
-export function htmlFile(title: string, text: string, imageStore: ImageStore, hrefOf?: HrefOf): string {
+export async function htmlFile(
+  title: string,
+  text: string,
+  imageStore: ImageStore,
+  hrefOf?: (id: DocumentId) => string | undefined,
+): Promise<string> {
   const page = document.implementation.createHTMLDocument(title);
   const meta = (attributes: Readonly<Record<string, string>>): void => {
     const element = page.createElement('meta');
@@ -94,10 +103,22 @@ export function htmlFile(title: string, text: string, imageStore: ImageStore, hr
     content: "default-src 'none'; img-src data:; style-src 'unsafe-inline'",
   });
   meta({ charset: 'utf-8' });
-  page.body.append(fragmentOf(text, imageStore, hrefOf));
+  const hrefWithPart: HrefOf = ({ documentId, part }) => {
+    const file = documentId === undefined ? '' : hrefOf?.(documentId);
+    return file === undefined || (file !== '' && part === '') ? file : `${file}#${part}`;
+  };
+  const fragment = fragmentOf(text, imageStore, hrefWithPart);
+  await finishBlocks(fragment);
+  const slugs = headingsOf(text).map(({ slug }) => slug);
+  for (const heading of fragment.querySelectorAll('h1, h2, h3, h4, h5, h6'))
+    if (heading.textContent.trim() !== '') heading.id = slugs.shift() ?? '';
+  page.body.append(fragment);
   headTitleLine(page.body);
   // The style is written into the text: the app's Content Security Policy refuses a style in an element, even
   // in a document that is never shown.
-  const html = page.documentElement.outerHTML.replace('</head>', () => `<style>${style}</style></head>`);
+  const html = page.documentElement.outerHTML.replace(
+    '</head>',
+    () => `<style>${style}${technicalStyles.cssText}</style></head>`,
+  );
   return `<!doctype html>\n${html}\n`;
 }

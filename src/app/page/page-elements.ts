@@ -10,6 +10,8 @@ import { tableElement } from '../editor/preview/table-dom.ts';
 import { footnoteName } from '../../workspace/text/syntax/footnotes.ts';
 import { definitionsOf } from '../../workspace/text/syntax/link-targets.ts';
 import { nextPiece } from '../../workspace/text/syntax/long-paragraphs.ts';
+import { calloutOf } from '../technical/callouts.ts';
+import { calloutTitles } from '../technical/strings.ts';
 
 export interface Block {
   /** Where its text begins. */
@@ -74,6 +76,8 @@ function make(node: SyntaxNode, making: Making): HTMLElement | undefined {
       const box = document.createElement('pre');
       const code = document.createElement('code');
       code.append(codeOf(node, text).replaceAll('\r', ''));
+      const info = node.getChild('CodeInfo');
+      if (info !== null) code.dataset.info = text.slice(info.from, info.to);
       box.append(code);
       return box;
     }
@@ -94,7 +98,7 @@ function make(node: SyntaxNode, making: Making): HTMLElement | undefined {
 }
 
 /** The text of a code block, without the indentation that only marks it as one. */
-function codeOf(node: SyntaxNode, text: string): string {
+export function codeOf(node: SyntaxNode, text: string): string {
   const columnOf = (at: number): number => at - text.lastIndexOf('\n', at - 1) - 1;
   const isAtTop = node.parent?.name === 'Document';
   if (node.name === 'CodeBlock' && isAtTop)
@@ -162,12 +166,29 @@ function withBlocks(name: string, node: SyntaxNode, making: Making): HTMLElement
       const inner = make(child, making);
       if (inner !== undefined) element.append(inner);
     }
+  if (node.name === 'Blockquote')
+    markCallout(element, text.slice(node.from, Math.min(node.to, node.from + 24)));
   const mark = node.getChild('FootnoteMark');
   if (mark === null) return element;
   element.className = 'footnote';
   const first = element.firstElementChild ?? element;
   first.prepend(noteSign(footnoteName(text.slice(mark.from, mark.to))), ' ');
   return element;
+}
+
+/** Replaces the marker in a quote's first line by a title. `start`: the beginning of the quote's Markdown. */
+function markCallout(quote: HTMLElement, start: string): void {
+  const kind = calloutOf(start)?.kind;
+  const first = quote.firstElementChild;
+  if (kind === undefined || first === null) return;
+  quote.className = `callout callout-${kind}`;
+  while (first.firstChild !== null && !(first.firstChild instanceof HTMLBRElement)) first.firstChild.remove();
+  first.firstChild?.remove();
+  if (!first.hasChildNodes()) first.remove();
+  const title = document.createElement('div');
+  title.className = 'callout-title';
+  title.textContent = calloutTitles[kind];
+  quote.prepend(title);
 }
 
 const gaps = new WeakMap<object, boolean>();

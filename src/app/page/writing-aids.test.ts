@@ -1,6 +1,6 @@
 import type { EditorView } from '@codemirror/view';
 import { afterEach, expect, test } from 'vitest';
-import { userEvent } from 'vitest/browser';
+import { page as pageView, userEvent } from 'vitest/browser';
 import '../../ui/tokens.css';
 import type { DocumentId } from '../../base/ids.ts';
 import { PlainPage } from '../testing/plain-page.ts';
@@ -10,10 +10,11 @@ import type { Commenting } from '../editor/comment-marks.ts';
 import { openEditor } from '../editor/editor.ts';
 import { openFind } from '../editor/find.ts';
 import { preview } from '../editor/preview/preview.ts';
-import { showLinks, writingAids } from './writing-aids.ts';
+import { pageLinks, showLinks } from '../editor/page-links.ts';
+import { insertButton } from '../editor/insert-button.ts';
+import { textAids } from './writing-aids.ts';
 
 const ferry = { documentId: 'fe'.repeat(16) as DocumentId, shown: 'Ferry [notes]' };
-const harbour = { documentId: 'ba'.repeat(16) as DocumentId, shown: 'Which harbour?' };
 
 let close = (): void => undefined;
 afterEach(() => close());
@@ -32,7 +33,7 @@ function open(text: string) {
     onTitle: () => undefined,
     preview,
   });
-  editor.extend(writingAids({ documents: () => [ferry, harbour], hrefOf: id => `#/space/${id}` }));
+  editor.extend([textAids(undefined), insertButton, pageLinks(() => [])]);
   close = () => {
     editor.close();
     host.remove();
@@ -70,27 +71,6 @@ test(
     expect(page.text()).toBe('# Plan\n\nThe [ferry](https://example.org/a_%28b%29) leaves.');
     expect(view.hasFocus).toBe(true);
     await eventually(() => expect(bar(view).hidden).toBe(true));
-  },
-);
-
-test(
-  'two brackets offer the documents of the space, and write a link that leads there',
-  { tags: 'rest' },
-  async () => {
-    const { page, view, host } = open('');
-    const options = (): string[] => [...host.querySelectorAll('[role=option]')].map(one => one.textContent);
-    await userEvent.keyboard('See [[[[');
-    await eventually(() => expect(options()).toEqual([ferry.shown, harbour.shown]));
-    await userEvent.keyboard('fer{Enter}');
-    expect(page.text()).toBe(`See [Ferry \\[notes\\]](peerloom:${ferry.documentId})`);
-    await userEvent.keyboard(' first');
-    await eventually(() =>
-      expect(host.querySelector('.cm-line')?.textContent).toBe('See Ferry [notes] first'),
-    );
-    view.dispatch({ selection: { anchor: 6 } });
-    await userEvent.keyboard('{Control>}{Enter}{/Control}');
-    expect(location.hash).toBe(`#/space/${ferry.documentId}`);
-    location.hash = '';
   },
 );
 
@@ -157,10 +137,10 @@ test(
   },
 );
 
-test('[MATCH1] the menus after / and [[ ignore accents', { tags: 'rest' }, async () => {
+test('[MATCH1] the menu after / ignores accents', { tags: 'rest' }, async () => {
   const { page } = open('');
-  await userEvent.keyboard('/dívider{Enter}[[[[fêrry{Enter}');
-  expect(page.text()).toMatch(/^---\n+\[Ferry/);
+  await userEvent.keyboard('/dívider{Enter}');
+  expect(page.text()).toMatch(/^---\n/);
 });
 
 test('the slash menu knows the usual words', { tags: 'rest' }, async () => {
@@ -183,11 +163,11 @@ test(
     expect(page.text()).toBe('- [one](https://a.example)\n- two');
     await press('List');
     view.dispatch({ selection: { anchor: 2 }, userEvent: 'select.pointer' });
-    await press('Edit link');
+    await pageView.getByRole('button', { name: 'Edit link' }).click();
     await userEvent.keyboard('b.example{Tab}first{Enter}');
     expect(page.text()).toBe('[first](https://b.example/)\ntwo');
     view.dispatch({ selection: { anchor: 2 }, userEvent: 'select.pointer' });
-    await press('Edit link');
+    await pageView.getByRole('button', { name: 'Edit link' }).click();
     await userEvent.keyboard('{Tab}{Tab}{Enter}');
     expect(page.text()).toBe('first\ntwo');
   },

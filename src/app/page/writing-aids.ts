@@ -5,56 +5,43 @@
 import type { Extension } from '@codemirror/state';
 import type { DocumentId } from '../../base/ids.ts';
 import { caretMenu } from '../editor/caret-menu.ts';
-import { documentHref } from '../editor/links.ts';
-import { pageLinks, showLinks, type LinkedDocument } from '../editor/page-links.ts';
+import { pageLinks, showLinks } from '../editor/page-links.ts';
 import { selectionBar } from '../editor/selection-bar.ts';
 import { slashMenu } from '../editor/slash-menu.ts';
 import { insertButton } from '../editor/insert-button.ts';
 import { mentionMenu } from '../editor/mention-menu.ts';
 import { tableMenu } from '../editor/table-menu.ts';
 import { peopleToMention } from '../people/mention-choices.ts';
-import type { ContentSession, PeopleSession, SpaceSession } from '../session/space-session.ts';
+import type { ContentSession } from '../session/space-session.ts';
 import type { PageEditor } from '../editor/editor.ts';
-import { PageNotes, hrefIn, type PageNotesOptions } from './page-notes.ts';
+import { PageNotes, type PageNotesOptions } from './page-notes.ts';
 import { styleKeys } from '../editor/style-keys.ts';
+import { linkChoices } from '../links/choices.ts';
+import { editorCard } from '../links/editor-card.ts';
+import { rewording } from '../links/rewording.ts';
+import { codeBlocks } from '../technical/code-blocks.ts';
+import './ws-contents.ts';
 
-export { showLinks };
-
-export interface WritingAidsOptions {
-  /** The documents that this page can link to. */
-  readonly documents: () => readonly LinkedDocument[];
-  readonly hrefOf: (id: DocumentId) => string;
-  /** Whose members `@` suggests. */
-  readonly session?: PeopleSession;
-}
-
-/** The features that a card's note has too. */
-export const formatting = (session: PeopleSession | undefined): Extension => [
+/** The features that a page and a card's note both have. A note has no `documentId`. */
+export const textAids = (session: ContentSession | undefined, documentId?: DocumentId): Extension => [
   caretMenu,
   slashMenu,
   tableMenu,
   selectionBar,
   styleKeys,
-  session === undefined ? [] : mentionMenu(typed => peopleToMention(session, typed)),
-];
-
-export const noteAids = (session: ContentSession | undefined): Extension => [
-  formatting(session),
-  session === undefined ? [] : documentHref.of(hrefIn(session)),
-];
-
-export const writingAids = ({ documents, hrefOf, session }: WritingAidsOptions): Extension => [
-  formatting(session),
-  insertButton,
-  pageLinks(documents),
-  documentHref.of(hrefOf),
+  codeBlocks,
+  editorCard(session, documentId),
+  session === undefined
+    ? []
+    : [
+        mentionMenu(typed => peopleToMention(session, typed)),
+        pageLinks(written => linkChoices(session, written, documentId)),
+      ],
 ];
 
 /** Adds all these features to an open page. The caller closes the result. */
-export function aid(
-  editor: PageEditor,
-  options: Omit<PageNotesOptions, 'showLinks'> & { readonly session: SpaceSession },
-): PageNotes {
-  editor.extend(writingAids({ ...options, hrefOf: hrefIn(options.session) }));
+export function aid(editor: PageEditor, options: Omit<PageNotesOptions, 'showLinks'>): PageNotes {
+  const { session, documentId } = options;
+  editor.extend([textAids(session, documentId), insertButton, rewording(session, documentId)]);
   return new PageNotes({ ...options, showLinks: from => showLinks(editor.view, from) });
 }

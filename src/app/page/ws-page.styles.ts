@@ -14,21 +14,25 @@ export const styles = css`
   ::slotted(.cm-editor) {
     contain: size layout;
   }
-  .read {
+  .corner {
     position: absolute;
     inset: 4px 8px auto auto;
-    box-shadow: inset 0 0 0 1px var(--line);
     z-index: 2;
+    display: flex;
+    gap: 8px;
+  }
+  .read {
+    box-shadow: inset 0 0 0 1px var(--line);
     background: var(--sheet);
     font-weight: 400;
   }
   @container (max-width: 760px) {
-    :host([scrolled]) .read:not(.leaves) {
+    :host([scrolled]) .corner:not(:has(.leaves)) {
       visibility: hidden;
     }
   }
   @media print {
-    .read {
+    .corner {
       display: none;
     }
   }

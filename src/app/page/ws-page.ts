@@ -17,7 +17,6 @@ import type { EditorView } from '@codemirror/view';
 import type { PageEditor } from '../editor/editor.ts';
 import type { ImageStore } from '../images/image-store.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
-import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { PageNotes } from './page-notes.ts';
 import { writtenBy } from './written-by.ts';
 import { styles } from './ws-page.styles.ts';
@@ -25,6 +24,16 @@ import type { WsReading } from './ws-reading.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { pageStrings } from './strings.ts';
 import { holdTyping } from '../../ui/hold-typing.ts';
+import type { DocumentId } from '../../base/ids.ts';
+import { hrefIn } from '../session/route.ts';
+import type { ScrollPlace } from '../shell/places.ts';
+import type { WsContents } from './ws-contents.ts';
+
+/** The spaces in which *Read* is on. It stays on from page to page, also with a board in between. */
+const readIn = new WeakSet<object>();
+
+/** The section that reaches this far into the window counts as the one that is being read. */
+const sectionPx = 72;
 
 @customElement('ws-page')
 export class WsPage extends LitElement {
@@ -35,8 +44,7 @@ export class WsPage extends LitElement {
   @property({ attribute: false }) values: ValuesSession | undefined;
   /** The space: its pictures, and its other pages. */
   @property({ attribute: false }) session: SpaceSession | undefined;
-  /** What a page can link to. */
-  @property({ attribute: false }) documents: readonly ListedDocument[] = [];
+  @property({ attribute: false }) documentId: DocumentId | undefined;
   @state() private editor: 'loading' | 'ready' | 'failed' | 'none' = 'loading';
   /** The reading view is shown. `from`: the text position at its top. */
   @state() private reading: { readonly from: number } | undefined;
@@ -44,6 +52,7 @@ export class WsPage extends LitElement {
   #imageStore: ImageStore | undefined;
   #wantsFocus = false;
   #wantedRange: readonly [from: number, to: number] | undefined;
+  #wantedPlace: ScrollPlace | undefined;
   /** Counts openings, so a chunk that arrives too late opens nothing. */
   #opening = 0;
   #notes: PageNotes | undefined;
@@ -70,10 +79,36 @@ export class WsPage extends LitElement {
 
   /** Selects a range of the text and scrolls to it, even while the editor is still loading. */
   reveal(from: number, to: number): void {
-    if (this.#open !== undefined) this.reading = undefined;
-    const shown = this.#open ?? this.#reader;
-    if (shown === null) this.#wantedRange = [from, to];
+    const shown = this.#shown;
+    if (shown === undefined) this.#wantedRange = [from, to];
     else shown.reveal(from, to);
+  }
+
+  get place(): ScrollPlace | undefined {
+    return this.#shown?.place();
+  }
+  /** Works even while the editor is still loading. */
+  scrollToPlace(place: ScrollPlace): void {
+    const shown = this.#shown;
+    this.#wantedPlace = shown === undefined ? place : undefined;
+    shown?.scrollToPlace(place);
+  }
+  /** Undefined until the page is drawn. */
+  get #shown(): PageEditor | WsReading | undefined {
+    if (this.reading === undefined) return this.#open;
+    const reader = this.#reader;
+    return reader?.isUpdatePending === false && reader.page === this.page ? reader : undefined;
+  }
+  /** Goes to what was asked for before the page was drawn. */
+  async #arrive(): Promise<void> {
+    if (this.reading !== undefined) {
+      await this.updateComplete;
+      await this.#reader?.updateComplete;
+    }
+    const range = this.#wantedRange;
+    this.#wantedRange = undefined;
+    if (range !== undefined) this.reveal(...range);
+    if (this.#wantedPlace !== undefined) this.scrollToPlace(this.#wantedPlace);
   }
 
   /** The character under this point of the window. */
@@ -87,9 +122,10 @@ export class WsPage extends LitElement {
   /** Switches between the reading view and the editor, at the same position. */
   async read(): Promise<void> {
     if (this.reading !== undefined) {
-      const position = this.#reader?.position ?? 0;
+      const position = this.#reader?.place().at ?? 0;
       const hasMoved = position !== this.reading.from;
       this.reading = undefined;
+      readIn.delete(this.session ?? this);
       await this.updateComplete;
       if (hasMoved) this.#open?.goOnAt(position);
       else this.#open?.focus();
@@ -97,7 +133,8 @@ export class WsPage extends LitElement {
     }
     const { page } = this;
     await load.reading();
-    if (page === this.page) this.reading = { from: this.#open?.positionAtTop() ?? 0 };
+    readIn.add(this.session ?? this);
+    if (page === this.page) this.reading = { from: this.#open?.place().at ?? 0 };
   }
   get isRead(): boolean {
     return this.reading !== undefined;
@@ -122,6 +159,11 @@ export class WsPage extends LitElement {
     const scroller = this.view?.scrollDOM;
     if (scroller !== undefined && target === scroller)
       this.toggleAttribute('scrolled', scroller.scrollTop > 8);
+    this.#followSection();
+  };
+  readonly #followSection = (): void => {
+    const contents = this.renderRoot.querySelector<WsContents>('ws-contents:defined');
+    contents?.follow(this.#shown?.place(sectionPx).at ?? 0);
   };
 
   constructor() {
@@ -149,12 +191,12 @@ export class WsPage extends LitElement {
       if (this.session?.isReader === true) {
         await load.reading();
         if (opening !== this.#opening) return;
-        this.reading = { from: this.#wantedRange?.[0] ?? 0 };
-        this.#wantedRange = undefined;
+        this.reading = { from: 0 };
         this.editor = 'none';
+        await this.#arrive();
         return;
       }
-      const { openEditor, preview, intake, titleLine, ImageStore } = await load.editor();
+      const { openEditor, preview, intake, titleLine, hrefOfTargets, ImageStore } = await load.editor();
       if (opening !== this.#opening) return;
       const { session } = this;
       this.#imageStore = session && new ImageStore(session);
@@ -165,8 +207,10 @@ export class WsPage extends LitElement {
         page,
         values,
         onComment: commenting => tell(this, 'comment-opened', commenting),
-        extensions:
+        extensions: [
           this.#imageStore === undefined ? [] : intake({ imageStore: this.#imageStore, report: say }),
+          session === undefined ? [] : hrefOfTargets.of(hrefIn(session.spaceId, this.documentId)),
+        ],
         preview: [preview, titleLine],
         onPlain: reason => say(reason === 'long' ? pageStrings.tooLong : pageStrings.noPreview),
         onTitle: () => {
@@ -176,14 +220,19 @@ export class WsPage extends LitElement {
         },
       });
       this.editor = 'ready';
+      // An empty page has nothing to read.
+      if (readIn.has(session ?? this) && page.text() !== '') this.reading = { from: 0 };
       // People open a page to write on it. But if someone has already reached a control, that
       // keeps its focus.
-      if (this.#wantsFocus || document.activeElement === null || document.activeElement === document.body)
+      else if (
+        this.#wantsFocus ||
+        document.activeElement === null ||
+        document.activeElement === document.body
+      )
         this.#open.focus();
       this.#wantsFocus = false;
-      if (this.#wantedRange !== undefined) this.#open.reveal(...this.#wantedRange);
-      this.#wantedRange = undefined;
       afterOpening(() => void this.#aid(opening));
+      await this.#arrive();
     } catch (error) {
       if (opening === this.#opening) this.editor = 'failed';
       if (isImportFailure(error))
@@ -196,16 +245,15 @@ export class WsPage extends LitElement {
   /** The editor works without these, so a failure is not reported. */
   async #aid(opening: number): Promise<void> {
     preload('reading', 'find');
-    const { page, session } = this;
+    const { documentId, session } = this;
     try {
       const { aid } = await load.writingAids();
-      if (opening !== this.#opening || page === undefined || session === undefined) return;
+      if (opening !== this.#opening || documentId === undefined || session === undefined) return;
       this.#notes =
         this.#open &&
         aid(this.#open, {
           session,
-          page,
-          documents: () => this.documents,
+          documentId,
           showWriters: text => this.#showWriters(text),
         });
     } catch (error) {
@@ -232,17 +280,19 @@ export class WsPage extends LitElement {
 
   override render(): TemplateResult {
     const { reading } = this;
-    return html`${
-        this.editor === 'ready' && (reading !== undefined || this.page?.text() !== '')
-          ? html`<button
-              type="button"
-              class=${reading === undefined ? 'button quiet read' : 'button read leaves'}
-              @click=${() => void this.read()}
-            >
-              ${reading === undefined ? pageStrings.read : pageStrings.write}
-            </button>`
-          : nothing
-      }
+    return html`<div class="corner">
+        <ws-contents .session=${this.session} .documentId=${this.documentId}></ws-contents>${
+          this.editor === 'ready' && (reading !== undefined || this.page?.text() !== '')
+            ? html`<button
+                type="button"
+                class=${reading === undefined ? 'button quiet read' : 'button read leaves'}
+                @click=${() => void this.read()}
+              >
+                ${reading === undefined ? pageStrings.read : pageStrings.write}
+              </button>`
+            : nothing
+        }
+      </div>
       <slot ?hidden=${reading !== undefined}></slot>
       ${
         reading === undefined
@@ -251,7 +301,8 @@ export class WsPage extends LitElement {
               .page=${this.page}
               .values=${this.values}
               .session=${this.session}
-              .documents=${this.documents}
+              .documentId=${this.documentId}
+              @scroll=${this.#followSection}
               .from=${reading.from}
             ></ws-reading>`
       }

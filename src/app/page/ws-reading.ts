@@ -15,9 +15,7 @@ import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { readThreads } from '../comments/comments.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
-import type { ListedDocument } from '../documents/documents-controller.ts';
 import { blocksOf, type Block } from './page-elements.ts';
-import { hrefIn, linkedFrom, type Session } from './page-notes.ts';
 import { writtenBy } from './written-by.ts';
 import { styles } from './ws-reading.styles.ts';
 import { positionOfThread } from '../comments/thread-position.ts';
@@ -27,6 +25,17 @@ import { isBox } from '../../workspace/text/line-marks.ts';
 import type { Note } from '../../workspace/model/notes.ts';
 import { contentStrings } from '../editor/content-strings.ts';
 import { pageStrings } from './strings.ts';
+import type { DocumentId } from '../../base/ids.ts';
+import { copyText } from '../links/copy.ts';
+import { LinkCard, type Subject } from '../links/link-card.ts';
+import { linkStrings } from '../links/strings.ts';
+import { headingsIn, linkedFrom } from '../links/targets.ts';
+import { documentHref, hrefIn } from '../session/route.ts';
+import type { ContentSession } from '../session/space-session.ts';
+import type { ScrollPlace } from '../shell/places.ts';
+import { finishBlocks } from '../technical/finish.ts';
+import { technicalStyles } from '../technical/styles.ts';
+import './ws-contents.ts';
 
 /** Others' edits appear after a pause of this length … */
 const pauseMs = 1000;
@@ -37,16 +46,16 @@ const blocksAtOnce = 500;
 
 @customElement('ws-reading')
 export class WsReading extends LitElement {
-  static override styles = [base, styles];
+  static override styles = [base, styles, technicalStyles];
 
   @property({ attribute: false }) page: PageSession | undefined;
   /** Set if `page` is a card's note, which stands in a dialog. */
   @property({ attribute: false }) note: Pick<Note, 'read' | 'subscribe'> | undefined;
   /** The comments beside the page. */
   @property({ attribute: false }) values: ValuesSession | undefined;
-  @property({ attribute: false }) session: Session | undefined;
-  /** What may have a link to the page. */
-  @property({ attribute: false }) documents: readonly ListedDocument[] = [];
+  @property({ attribute: false }) session: ContentSession | undefined;
+  /** Of the page. A note has none. */
+  @property({ attribute: false }) documentId: DocumentId | undefined;
   /** The text position that is at the top. */
   @property({ attribute: false }) from = 0;
   @state() private blocks: readonly Block[] = [];
@@ -68,20 +77,33 @@ export class WsReading extends LitElement {
     this.#leave();
     const imageStore = new ImageStore(session);
     this.#imageStore = imageStore;
+    const card = new LinkCard(
+      this.renderRoot as ShadowRoot,
+      () => session,
+      element => this.#subjectAt(element),
+    );
+    const hideCard = (): void => card.show(undefined);
+    this.addEventListener('scroll', hideCard, { passive: true });
     this.#ends = [
+      () => this.removeEventListener('scroll', hideCard),
+      () => card.close(),
       (this.note ?? page).subscribe(() => this.#readSoon()),
       session.catalogue.subscribe(() => this.#readSoon()),
       imageStore.subscribe(() => this.#readSoon()),
       () => imageStore.close(),
     ];
+    // Links to the page's own headings name the page.
+    this.blocks = [];
     this.#read();
   }
   protected override updated(changed: PropertyValues<this>): void {
+    finishBlocks(this.renderRoot, code => this.#copyButton(code)).catch(console.error);
     if (this.note !== undefined) return;
     if (this.blocks[0]?.from === 0) markTitleLine(this.blocks[0].element);
     if (!changed.has('page')) return;
     const block = this.#blockAt(this.from);
-    if (block !== this.blocks[0]) block?.element.scrollIntoView();
+    if (block === this.blocks[0]) this.scrollTop = 0;
+    else block?.element.scrollIntoView();
     // A reader came here by a search result, or else did not ask for the focus.
     if (this.session?.isReader !== true) this.focus();
     else if (this.from > 0) this.reveal(this.from);
@@ -90,6 +112,26 @@ export class WsReading extends LitElement {
   }
   override focus(): void {
     this.#article?.focus({ preventScroll: true });
+  }
+
+  #copyButton(code: Element): HTMLElement {
+    const button = Object.assign(document.createElement('button'), {
+      type: 'button',
+      ariaLabel: linkStrings.copy,
+    });
+    button.addEventListener('click', () => copyText(this, code.textContent));
+    return button;
+  }
+
+  #subjectAt(element: Element): Subject | undefined {
+    const link = element.closest('article a[href]:not(nav a)');
+    if (link !== null) return { element: link, href: link.getAttribute('href') ?? '' };
+    const { session, documentId } = this;
+    const heading = element.closest('article > :is(h1, h2, h3, h4, h5, h6):not(:first-child)');
+    const block = heading && this.blocks.find(one => one.element === heading);
+    if (!block || session === undefined || documentId === undefined) return undefined;
+    const slug = headingsIn(session, documentId).find(({ to }) => to > this.#stored(block.from))?.slug;
+    return { element: heading, href: documentHref(session.spaceId, documentId, slug), isHeading: true };
   }
 
   #stored(at: number): number {
@@ -127,11 +169,16 @@ export class WsReading extends LitElement {
   get #article(): HTMLElement | null {
     return this.renderRoot.querySelector('article');
   }
-  /** Where the text begins that is at the top of the window. */
-  get position(): number {
-    const top = this.getBoundingClientRect().top;
-    const block = this.blocks.find(({ element }) => element.getBoundingClientRect().bottom > top + 8);
-    return this.#stored(block?.from ?? 0);
+  /** The block that is at the top of the window, or `downPx` below it. */
+  place(downPx = 8): ScrollPlace {
+    const { top } = this.getBoundingClientRect();
+    const block = this.blocks.find(({ element }) => element.getBoundingClientRect().bottom > top + downPx);
+    const belowPx = (block?.element.getBoundingClientRect().top ?? top) - top;
+    return { at: this.#stored(block?.from ?? 0), belowPx };
+  }
+  scrollToPlace({ at, belowPx }: ScrollPlace): void {
+    const top = this.#blockAt(at)?.element.getBoundingClientRect().top;
+    if (top !== undefined) this.scrollTop += top - this.getBoundingClientRect().top - belowPx;
   }
 
   #readSoon(): void {
@@ -148,7 +195,12 @@ export class WsReading extends LitElement {
     if (page === undefined || session === undefined) return;
     this.#shown = this.note === undefined ? withVersions(session, page) : undefined;
     const { text = this.note?.read() ?? '', mark } = this.#shown ?? {};
-    const source = { text, picture: this.#picture, file: fileElement, hrefOf: hrefIn(session) };
+    const source = {
+      text,
+      picture: this.#picture,
+      file: fileElement,
+      hrefOf: hrefIn(session.spaceId, this.documentId),
+    };
     // A picture that was missing may have come.
     const whole = this.blocks.filter(({ element }) => element.querySelector('.missing') === null);
     this.blocks = blocksOf(source, whole);
@@ -185,7 +237,7 @@ export class WsReading extends LitElement {
     if (page === undefined || session === undefined) return nothing;
     if (this.note !== undefined) return html`<article>${blocks.map(({ element }) => element)}</article>`;
     const by = blocks[0]?.element.localName === 'h1' ? writtenBy(page) : '';
-    const pages = linkedFrom(session, page, this.documents);
+    const pages = this.documentId === undefined ? [] : linkedFrom(session, this.documentId);
     const title = (element: HTMLElement): TemplateResult =>
       html`${element}
         <p class="by">${by}</p>`;

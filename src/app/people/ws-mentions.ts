@@ -1,9 +1,13 @@
-/** Suggests people after an `@` in the text area that it shares a parent with. */
+/** Suggests people after an `@`, and links after `[[`, in the text area that it shares a parent with. */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import type { PeopleSession } from '../session/space-session.ts';
+import type { ContentSession } from '../session/space-session.ts';
 import { peopleToMention, type MentionChoice } from './mention-choices.ts';
 import { frameStrings } from '../session/frame-strings.ts';
+import { linkChoices } from '../links/choices.ts';
+import { contentStrings } from '../editor/content-strings.ts';
+
+type Choice = MentionChoice & { readonly run?: () => void };
 
 @customElement('ws-mentions')
 export class WsMentions extends LitElement {
@@ -52,11 +56,12 @@ export class WsMentions extends LitElement {
     }
   `;
 
-  @property({ attribute: false }) session: PeopleSession | undefined;
-  @state() private choices: readonly MentionChoice[] = [];
+  @property({ attribute: false }) session: ContentSession | undefined;
+  @state() private choices: readonly Choice[] = [];
   @state() private chosen = 0;
-  /** Where the `@` is. */
+  /** Where the `@` or the `[[` is. */
   #from = 0;
+  #isLink = false;
 
   get #field(): HTMLTextAreaElement | null | undefined {
     return this.parentElement?.querySelector('textarea');
@@ -71,6 +76,17 @@ export class WsMentions extends LitElement {
 
   #suggest(): void {
     const before = this.#field?.value.slice(0, this.#field.selectionEnd) ?? '';
+    const link = /\[\[((?:(?!\[\[).){0,200})$/.exec(before);
+    const links = link && this.session ? linkChoices(this.session, link[1] ?? '') : [];
+    this.#isLink = links.length > 0;
+    if (link && this.#isLink) {
+      this.#from = link.index;
+      this.chosen = 0;
+      this.choices = links;
+      const exact = links.find(({ isExact }) => isExact);
+      if (exact && before.endsWith(']]')) this.#accept(exact);
+      return;
+    }
     const match = /(?<![\p{L}\p{N}])@[^@\n]{0,40}$/u.exec(before);
     this.#from = match?.index ?? 0;
     this.chosen = 0;
@@ -92,7 +108,8 @@ export class WsMentions extends LitElement {
     event.stopPropagation();
   }
 
-  #accept({ insert }: MentionChoice): void {
+  #accept({ insert, run }: Choice): void {
+    run?.();
     const field = this.#field;
     field?.setRangeText(insert, this.#from, field.selectionEnd, 'end');
     field?.dispatchEvent(new Event('input'));
@@ -117,7 +134,7 @@ export class WsMentions extends LitElement {
     // The field cannot point into this shadow root, so the choice is announced.
     return html`<ul
         role="listbox"
-        aria-label=${frameStrings.peopleHere}
+        aria-label=${this.#isLink ? contentStrings.linkToDocument : frameStrings.peopleHere}
         @mousedown=${(event: Event) => event.preventDefault()}
       >
         ${this.choices.map((choice, at) => html`<li role="option" aria-selected=${at === this.chosen} @mouseup=${() => this.#accept(choice)}>${choice.label} <span>${choice.hint}</span></li>`)}

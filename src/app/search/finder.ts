@@ -81,8 +81,8 @@ export class Finder {
     this.#ids.delete(documentId);
   }
 
-  /** The best `limit` results. */
-  find(query: string, limit: number): Findings {
+  /** The best `limit` results. `titled`: the documents whose title is the query, which come first. */
+  find(query: string, limit: number, titled: readonly DocumentId[] = []): Findings {
     const typed = wordsOf(query);
     const results = this.#index.search({
       combineWith: 'AND',
@@ -101,7 +101,8 @@ export class Finder {
         if (known === undefined) return [];
         const count = counts.get(known.documentId) ?? 0;
         counts.set(known.documentId, count + 1);
-        return [{ known, terms, tier, turn: Math.floor(count / perDocumentFirst) }];
+        const isTitle = count === 0 && titled.includes(known.documentId);
+        return [{ known, terms, tier: isTitle ? -1 : tier, turn: Math.floor(count / perDocumentFirst) }];
       }),
     );
     const found = ranked

@@ -7,7 +7,13 @@ export type SearchMessage =
   | { readonly type: 'put'; readonly document: SearchedDocument }
   | { readonly type: 'drop'; readonly documentId: DocumentId }
   /** The answer repeats `ask`. */
-  | { readonly type: 'find'; readonly query: string; readonly limit: number; readonly ask: number };
+  | {
+      readonly type: 'find';
+      readonly query: string;
+      readonly limit: number;
+      readonly titled: readonly DocumentId[];
+      readonly ask: number;
+    };
 
 export interface FoundMessage {
   readonly ask: number;

@@ -16,7 +16,7 @@ addEventListener('message', ({ data: message }: MessageEvent<SearchMessage>) => 
     case 'find':
       postMessage({
         ask: message.ask,
-        findings: finder.find(message.query, message.limit),
+        findings: finder.find(message.query, message.limit, message.titled),
       } satisfies FoundMessage);
       break;
     default:

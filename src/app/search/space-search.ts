@@ -16,6 +16,7 @@ import type { Findings } from './finder.ts';
 import type { FoundMessage, SearchMessage } from './messages.ts';
 import type { Part } from '../documents/search-parts.ts';
 import { readThreads } from '../comments/comments.ts';
+import { fold } from '../../base/text-match.ts';
 import { nameOf } from '../../ui/names.ts';
 
 export { results } from './results.ts';
@@ -68,12 +69,18 @@ export class SpaceSearch {
   }
 
   /** Searches all of `documents`, as they are now. If it rejects, this search is closed. */
-  find(query: string, documents: readonly CatalogueEntry[], limit: number): Promise<Findings> {
+  find(
+    query: string,
+    documents: readonly (CatalogueEntry & { readonly shown: string })[],
+    limit: number,
+  ): Promise<Findings> {
     this.#sendChanged(documents);
+    const wanted = fold(query.trim());
+    const titled = documents.filter(({ shown }) => fold(shown) === wanted).map(one => one.documentId);
     const ask = this.#asks++;
     return new Promise((resolve, reject) => {
       this.#asked.set(ask, { resolve, reject });
-      this.#post({ type: 'find', query, limit, ask });
+      this.#post({ type: 'find', query, limit, titled, ask });
     });
   }
 

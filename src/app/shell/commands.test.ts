@@ -52,6 +52,6 @@ test('a command is found by the beginnings of its words, before one that has it 
   expect(rankOf('page new', 'New page')).toBe(0);
   expect(rankOf('kanban', 'New board', 'create kanban')).toBe(1);
   expect(rankOf('etwork', 'Network on or off')).toBe(2);
-  expect(rankOf('parametres', 'Paramètres')).toBe(0);
+  expect(rankOf('parametres', 'Paramètres')).toBe(-1);
   expect(rankOf('zebra', 'New page')).toBeUndefined();
 });

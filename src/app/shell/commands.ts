@@ -291,7 +291,7 @@ export const localKeys: readonly {
 ];
 
 /**
- * A command in which every typed word begins a word, in any order, ranks before one that only
+ * An exact label ranks first. A command in which every typed word begins a word, in any order, ranks before one that only
  * contains them somewhere; undefined: neither.
  */
 export function rankOf(query: string, label: string, also = ''): number | undefined {
@@ -302,6 +302,7 @@ export function rankOf(query: string, label: string, also = ''): number | undefi
   };
   // A query of signs alone has no words, and fits only where it stands.
   const hasWords = typed.length > 0 || query.trim() === '';
+  if (typed.length > 0 && typed.join(' ') === foldedWords(label).join(' ')) return -1;
   if (hasWords && beginWordsOf(label)) return 0;
   if (hasWords && beginWordsOf(`${label} ${also}`)) return 1;
   return containsWords(label, query) ? 2 : undefined;

@@ -27,6 +27,7 @@ import { listedFiles, fileListOf, moveFile } from '../attachments/listed-files.t
 import { tell } from '../../ui/tell.ts';
 import { frameStrings } from '../session/frame-strings.ts';
 import { holdTyping } from '../../ui/hold-typing.ts';
+import { foldersAbove } from '../../workspace/model/folder-path.ts';
 
 export type RailRow =
   | Row<ListedDocument>
@@ -77,15 +78,34 @@ export class FoldersController {
   get #closedKey(): string {
     return `peerloom/folders/${this.#following.target?.spaceId ?? ''}`;
   }
-  get #closed(): string[] {
-    return storedPreference(this.#closedKey)?.split(' ') ?? [];
+  /** The keys of the folders that were closed here, and after a `+` those that were opened. */
+  get #choices(): ReadonlySet<string> {
+    return new Set(storedPreference(this.#closedKey)?.split(' '));
   }
-  #setOpen({ key }: Folder, isOpen: boolean): void {
-    keepChoice(
-      this.#closedKey,
-      [...this.#closed.filter(one => one !== key), ...(isOpen ? [] : [key])].join(' '),
-    );
+  #isOpen({ id, key }: Folder, choices = this.#choices): boolean {
+    if (choices.has(key) || choices.has(`+${key}`)) return !choices.has(key);
+    return this.#following.target?.catalogue.document.tree(foldersTree).get(id, 'closed') !== true;
+  }
+  #setOpen(folders: readonly Folder[], isOpen: boolean): void {
+    const choices = new Set(this.#choices);
+    for (const { key } of folders) {
+      choices.delete(isOpen ? key : `+${key}`);
+      choices.add(isOpen ? `+${key}` : key);
+    }
+    keepChoice(this.#closedKey, [...choices].join(' '));
     this.#changed();
+  }
+  collapseAll(): void {
+    this.#setOpen(
+      this.#all.flatMap(({ folder }) => folder ?? []),
+      false,
+    );
+  }
+  /** Opens the folders that a document is in. */
+  reveal(session: DocumentsSession, documentId: DocumentId): void {
+    if (this.#following.follow(session)) this.#documents = undefined;
+    const closed = foldersAbove(session.catalogue.document, documentId).filter(one => !this.#isOpen(one));
+    if (closed.length > 0) this.#setOpen(closed, true);
   }
 
   /** Without what is inside closed folders. */
@@ -93,7 +113,10 @@ export class FoldersController {
     if (!this.#following.follow(session) && documents === this.#documents) return this.#shown;
     this.#documents = documents;
     this.#all = rowsOf(session.catalogue.document, documents);
-    const hiding = new Set(this.#closed);
+    const choices = this.#choices;
+    const hiding = new Set(
+      this.#all.flatMap(({ folder }) => (folder && !this.#isOpen(folder, choices) ? folder.key : [])),
+    );
     const files = this.hasFolders ? listedFiles(session) : [];
     const filesIn = ({ folder, depth }: RailRow): RailRow[] =>
       folder
@@ -163,12 +186,12 @@ export class FoldersController {
       const left = () => void this.#rename(undefined, `[data-folder="${key}"] .item`);
       return html`${field(stored, { label: strings.rail.folderName, className: 'rename', isRequired: true, isCancellable: true, left })}`;
     }
-    const isOpen = !this.#closed.includes(key);
+    const isOpen = this.#isOpen(folder);
     const items = (): MenuItem[] => [
       {
         label: strings.rail.newHere,
         run: () => {
-          this.#setOpen(folder, true);
+          this.#setOpen([folder], true);
           this.ask(({ askNewHere }) => askNewHere(session, folder));
         },
       },
@@ -188,13 +211,14 @@ export class FoldersController {
         type="button"
         class="item"
         .style=${indentOf(row)}
+        title=${title}
         draggable=${isReader ? 'false' : 'true'}
         aria-expanded=${isOpen ? 'true' : 'false'}
-        @click=${() => this.#setOpen(folder, !isOpen)}
+        @click=${() => this.#setOpen([folder], !isOpen)}
         @keydown=${({ key: pressed }: KeyboardEvent) => {
           if (pressed === 'F2' && !isReader) void this.#rename(key);
           else if (pressed === 'ArrowLeft' || pressed === 'ArrowRight')
-            this.#setOpen(folder, pressed === 'ArrowRight');
+            this.#setOpen([folder], pressed === 'ArrowRight');
         }}
         @dragstart=${({ dataTransfer }: DragEvent) => {
           this.dragged = folder;

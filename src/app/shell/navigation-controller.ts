@@ -1,5 +1,6 @@
 /**
- * Navigates to a new document and focuses it, to a search result and scrolls it into view, or home.
+ * Navigates to a new document and focuses it, to a search result, a heading or a card and scrolls it into
+ * view, back to the place that was left, or home.
  * On a phone, navigating closes the list in which the target was chosen.
  */
 import type { DocumentId } from '../../base/ids.ts';
@@ -11,6 +12,9 @@ import type { SearchLocation } from './ws-search.ts';
 import type { WsSpace } from './ws-space.ts';
 import { tell } from '../../ui/tell.ts';
 import { holdTyping } from '../../ui/hold-typing.ts';
+import { load } from '../chunks.ts';
+import { parseRoute } from '../session/route.ts';
+import { Places, type ScrollPlace } from './places.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -26,6 +30,9 @@ export class NavigationController {
   readonly #panels: PanelsController;
   /** The location to go to once its document is shown. */
   #wanted: SearchLocation | undefined;
+  readonly #places = new Places();
+  /** The address has changed, and its document is still to be scrolled. `place`: where it was left. */
+  #arrival: { readonly place?: ScrollPlace | undefined } | undefined = {};
   /** People write on what they have just made, so the focus goes there next. */
   #focusNext = false;
   /** The document that was shown before it. */
@@ -40,6 +47,14 @@ export class NavigationController {
       documents.createFrom(detail);
     });
     space.addEventListener('place-chosen', ({ detail }) => void this.#goTo(detail));
+    const moved = (): void => {
+      this.#arrival = this.#places.move(space.page?.place) ?? this.#arrival;
+      space.requestUpdate();
+    };
+    space.addController({
+      hostConnected: () => addEventListener('popstate', moved),
+      hostDisconnected: () => removeEventListener('popstate', moved),
+    });
   }
 
   to(href: string): void {
@@ -68,11 +83,25 @@ export class NavigationController {
     this.#focusFor = this.#documents.view?.current.documentId;
   }
 
+  /** Goes to the place that was left, or else to the heading or card that the address names. */
+  async #scrollToAddress(): Promise<void> {
+    const { page, screen, shown } = this.#space;
+    const route = parseRoute(location.hash.slice(1));
+    const arrival = this.#arrival;
+    if (!arrival || route?.type !== 'document' || route.documentId !== shown) return;
+    this.#arrival = undefined;
+    await (page ?? screen)?.updateComplete;
+    if (arrival.place !== undefined) page?.scrollToPlace(arrival.place);
+    else if (route.part !== undefined) (await load.linkTargets()).showPart(this.#space, shown, route.part);
+  }
+
   /** Call it each time the screen has been drawn. */
   arrive(): void {
     const { page, screen, shown } = this.#space;
     const there = page ?? screen;
     if (there === null) return;
+    this.#places.mark();
+    this.#scrollToAddress().catch(console.error);
     if (this.#focusNext && this.#focusFor !== shown) {
       this.#focusNext = false;
       void there.updateComplete.then(() => there.focus()).then(this.#arrived);

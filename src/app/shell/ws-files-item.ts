@@ -1,7 +1,6 @@
 /** The sidebar's item that opens the list of files. It shows how many have too few copies. */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { icons } from '../../ui/all-icons.ts';
 import { base } from '../../ui/base.styles.ts';
 import { Following } from '../../ui/following.ts';
 import { watchFiles } from '../attachments/entrance.ts';
@@ -32,11 +31,11 @@ export class WsFilesItem extends LitElement {
       }
       button {
         width: 100%;
+        gap: 3px;
       }
       small {
-        margin-inline-start: auto;
         color: var(--waiting);
-        font-size: 13px;
+        font-size: 9px;
         white-space: nowrap;
       }
     `,
@@ -64,12 +63,12 @@ export class WsFilesItem extends LitElement {
     if (session === undefined) return nothing;
     return html`<button
       type="button"
-      class="item home"
+      class="item home short"
       aria-haspopup="dialog"
       @click=${() => openFiles(this, session)}
     >
-      ${icons.disk}<span class="title">${strings.rail.attached}</span>
-      ${unsafe === 0 ? nothing : html`<small>${strings.rail.unsafe(unsafe)}</small>`}
+      <span class="title">${strings.rail.attached}</span>
+      ${unsafe === 0 ? nothing : html`<small title=${strings.rail.unsafe(unsafe)}><span aria-hidden="true">●</span><span class="sr-only">${strings.rail.unsafe(unsafe)}</span></small>`}
     </button>`;
   }
 }

@@ -14,6 +14,7 @@ export const styles = css`
     overflow-y: auto;
     overscroll-behavior: contain;
     padding: 12px 10px 24px;
+    scroll-padding-block: 64px 8px;
     font-size: 14px;
     line-height: 20px;
     scrollbar-color: var(--line) transparent;
@@ -42,12 +43,58 @@ export const styles = css`
   .space:focus {
     background: var(--sheet);
   }
+  .top {
+    display: flex;
+    align-items: end;
+    gap: 6px;
+    padding-bottom: 6px;
+    background: var(--shade);
+  }
+  .sticky {
+    position: sticky;
+    top: -12px;
+    z-index: 1;
+  }
+  ws-search {
+    flex: 1;
+    min-width: 0;
+  }
+  .new {
+    flex: none;
+    display: grid;
+    place-items: center;
+    min-width: 32px;
+    min-height: 32px;
+    border-radius: var(--radius);
+    box-shadow: inset 0 0 0 1px var(--line);
+    background: var(--paper);
+    color: var(--ink-3);
+  }
+  .edge {
+    position: absolute;
+    inset: 0 0 0 auto;
+    width: 5px;
+    cursor: col-resize;
+    touch-action: none;
+    outline-offset: -2px;
+  }
+  .edge:hover {
+    background: var(--line);
+  }
+  .head button {
+    min-height: 24px;
+    padding: 0 4px;
+    font-size: 12px;
+  }
+  .head button:hover {
+    color: var(--ink);
+  }
   .head {
     display: flex;
     align-items: center;
     justify-content: space-between;
-    margin-top: 12px;
-    padding: 0 4px 4px 8px;
+    margin-top: 8px;
+    padding: 0 4px 2px 8px;
     color: var(--ink-3);
   }
   h2,
@@ -64,12 +111,23 @@ export const styles = css`
     border-radius: var(--radius);
   }
   .foot {
-    padding: 8px 10px;
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-around;
+    padding: 5px 4px;
+    border-top: 1px solid var(--line);
   }
   .home {
     width: 100%;
     text-align: start;
     font-size: 14px;
+  }
+  .home.short {
+    justify-content: center;
+    width: auto;
+    min-width: 44px;
+    padding: 0 5px;
+    font-size: 13px;
   }
   .home[aria-current] {
     background: var(--thread-soft);
@@ -124,6 +182,18 @@ export const styles = css`
   li:focus-within ws-menu,
   li:has([aria-current]) ws-menu {
     opacity: 1;
+  }
+  /* A menu that is not shown leaves its room to the title. */
+  @media (pointer: fine) and (min-width: 700px) {
+    li:not(:hover, :focus-within, :has([aria-current])) ws-menu {
+      position: absolute;
+      inset-inline-end: 0;
+    }
+  }
+  @media (max-width: 699px) {
+    .edge {
+      display: none;
+    }
   }
   .drop-in {
     box-shadow: inset 0 0 0 2px var(--thread);
@@ -187,6 +257,7 @@ export const styles = css`
     .rename,
     .space,
     summary,
+    .head button,
     .restore {
       min-height: 44px;
     }

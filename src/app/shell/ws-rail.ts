@@ -36,6 +36,8 @@ import { canHaveGuests, guestLinkStrings, openGuestLink } from '../documents/gue
 import { Following } from '../../ui/following.ts';
 import { guideHref } from '../session/guide-link.ts';
 import { holdTyping } from '../../ui/hold-typing.ts';
+import { keepChoice, storedPreference } from '../../ui/preferences.ts';
+import { RailWidth } from './rail-width.ts';
 
 /** The type of a dragged document, so that nothing else is taken for one. */
 const dragType = 'application/x-peerloom-document';
@@ -58,6 +60,8 @@ export class WsRail extends LitElement {
   @property({ attribute: false }) review: (() => void) | undefined;
   /** What the commands do to a document, or without one. */
   @property({ attribute: false }) actions: (document?: ListedDocument) => CommandActions = () => ({});
+  /** On a phone the list is hidden until it is opened. */
+  @property({ type: Boolean, reflect: true }) override hidden = false;
   @state() private renaming: DocumentId | undefined;
   @state() private dropAt: RailRow | 'end' | undefined;
   @query('.rename') private renameInput!: HTMLInputElement | null;
@@ -74,6 +78,9 @@ export class WsRail extends LitElement {
     () => this.renderRoot.querySelector('.documents'),
     () => this.renderRoot.querySelector('nav'),
   );
+  readonly #width = new RailWidth(this);
+  /** The open document, once its folders have been opened, and whether its row is still to be scrolled to. */
+  #revealed: { readonly documentId: DocumentId; isScrolled: boolean } | undefined;
   readonly #folders = new FoldersController(this);
   readonly #trash = (['deleted', 'emptied'] as const).map(list => new RailTrash(this, this.#folders, list));
   /** The title of the document in `renaming`. */
@@ -118,6 +125,68 @@ export class WsRail extends LitElement {
     this.folderInput.click();
   }
 
+  protected override willUpdate(): void {
+    const { session, view } = this;
+    if (session === undefined || view === undefined || view.absence !== undefined) return;
+    const { documentId } = view.current;
+    if (documentId === this.#revealed?.documentId) return;
+    this.#revealed = { documentId, isScrolled: false };
+    this.#folders.reveal(session, documentId);
+  }
+  protected override updated(): void {
+    if (this.#revealed?.isScrolled !== false || this.hidden) return;
+    this.#revealed.isScrolled = true;
+    // A pinned document is in sight already.
+    this.renderRoot.querySelector('nav [aria-current]')?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** Pins are this device's choice. */
+  get #pinnedKey(): string {
+    return `peerloom/pinned/${this.session?.spaceId ?? ''}`;
+  }
+  get #pinned(): string[] {
+    return storedPreference(this.#pinnedKey)?.match(/\w+/g) ?? [];
+  }
+  #pinItem({ documentId }: ListedDocument): MenuItem {
+    const pinned = this.#pinned;
+    const others = pinned.filter(id => id !== documentId);
+    const isPinned = others.length < pinned.length;
+    return {
+      label: isPinned ? strings.rail.unpin : strings.rail.pin,
+      group: menuStrings.arrange,
+      run: () => {
+        keepChoice(this.#pinnedKey, (isPinned ? others : [...others, documentId]).join(' '));
+        this.requestUpdate();
+      },
+    };
+  }
+  #pinnedList({ documents, current, atHome, atSettings }: DocumentsView): TemplateResult | typeof nothing {
+    const pinned = this.#pinned.flatMap(id => documents.find(({ documentId }) => documentId === id) ?? []);
+    if (pinned.length === 0 || this.searching) return nothing;
+    return html`<div class="head"><h2 id="pinned">${strings.rail.pinned}</h2></div>
+      <ul aria-labelledby="pinned">
+        ${pinned.map(document => {
+          const { kind, shown, href } = document;
+          const unseen = this.#newIn(document);
+          return html`<li>
+            <a
+              class="item"
+              href=${href}
+              title=${shown}
+              draggable="false"
+              aria-current=${document === current && !atHome && !atSettings ? 'true' : nothing}
+              @click=${() => tell(this, 'rail-left')}
+              >${icons[iconOf(kind)]}<span class="title">${shown}</span
+              >${unseen === undefined ? nothing : badge(unseen)}</a
+            >
+            <ws-menu label=${strings.rail.more(shown)} .items=${() => [this.#pinItem(document)]}
+              >${icons.more}</ws-menu
+            >
+          </li>`;
+        })}
+      </ul>`;
+  }
+
   focusCurrent(): void {
     this.renderRoot.querySelector<HTMLElement>('[aria-current], a')?.focus();
   }
@@ -157,7 +226,20 @@ export class WsRail extends LitElement {
       {
         ...stored,
         read: () => stored.read() || firstLine,
-        write: (text, typing) => stored.write(text.trim() === firstLine ? '' : text, typing),
+        write: (text, typing) => {
+          const before = stored.read() || firstLine;
+          stored.write(text.trim() === firstLine ? '' : text, typing);
+          const after = stored.read() || firstLine;
+          const { session } = this;
+          // Other kinds of document do this themselves (editing.ts).
+          if (kind === 'page' && session !== undefined)
+            load
+              .relabel()
+              .then(
+                ({ titleChanged }) => titleChanged(session, { documentId }, before, after),
+                console.error,
+              );
+        },
       },
       {
         label: strings.rail.documentName,
@@ -258,7 +340,7 @@ export class WsRail extends LitElement {
             },
           ]
         : [];
-    const items = this.#menu(document).toSpliced(-1, 0, ...forGuests);
+    const items = this.#menu(document).toSpliced(-1, 0, ...forGuests, this.#pinItem(document));
     if (this.#isReader || !this.#folders.hasFolders) return items;
     return items.toSpliced(-1, 0, {
       ...this.#folders.moveItem(documentId, shown, this.#folders.rowOf(documentId)?.parent),
@@ -428,16 +510,34 @@ export class WsRail extends LitElement {
           aria-label=${strings.rail.folder}
           @change=${this.#chosen}
         />
-        <ws-search
-          .session=${this.session}
-          .view=${view}
-          @search-typed=${(event: CustomEvent<boolean>) => (this.searching = event.detail)}
-        ></ws-search>
-        <div class="head" ?hidden=${this.searching}>
-          <h2>${strings.rail.documents}</h2>
-          <ws-menu class="new" ?hidden=${this.#isReader} label=${strings.rail.create} .items=${this.#newItems}
+        <div class="top ${this.searching ? '' : 'sticky'}">
+          <ws-search
+            .session=${this.session}
+            .view=${view}
+            @search-typed=${(event: CustomEvent<boolean>) => (this.searching = event.detail)}
+          ></ws-search>
+          <ws-menu
+            class="new"
+            ?hidden=${this.#isReader || this.searching}
+            label=${strings.rail.create}
+            .items=${this.#newItems}
             >${icons.plus}</ws-menu
           >
+        </div>
+        <div ?hidden=${this.searching}>
+          ${this.#news.news && html`<ws-news .session=${this.session} .view=${view}></ws-news>`}
+          ${this.review && this.#reviewButton(this.review)}
+        </div>
+        ${this.#pinnedList(view)}
+        <div class="head" ?hidden=${this.searching}>
+          <h2>${strings.rail.documents}</h2>
+          <button
+            type="button"
+            ?hidden=${!this.#folders.hasFolders}
+            @click=${() => this.#folders.collapseAll()}
+          >
+            ${strings.rail.collapseAll}
+          </button>
         </div>
         <ul
           class="documents ${this.dropAt === 'end' ? 'drop-end' : ''}"
@@ -452,15 +552,14 @@ export class WsRail extends LitElement {
       </nav>
       <ws-other-spaces .spaceList=${session.spaceList} ?hidden=${view.atHome}></ws-other-spaces>
       <div class="foot">
-        ${this.review && this.#reviewButton(this.review)}
-        ${this.#news.news && html`<ws-news .session=${this.session} .view=${view}></ws-news>`}
         <ws-files-item .session=${this.session}></ws-files-item>
-        ${this.#link(homeHref, icons.home, strings.rail.spaces, view.atHome)}
-        ${this.#link(settingsHref, icons.settings, strings.rail.settings, view.atSettings)}
-        <a class="item home" href=${guideHref} target="_blank"
-          >${icons.help}<span class="title">${strings.rail.help}</span></a
+        ${this.#link(homeHref, strings.rail.spaces, view.atHome)}
+        ${this.#link(settingsHref, strings.rail.settings, view.atSettings)}
+        <a class="item home short" href=${guideHref} target="_blank"
+          ><span class="title">${strings.rail.help}</span></a
         >
-      </div>`;
+      </div>
+      ${this.#width.render()}`;
   }
 
   #reviewButton(review: () => void): TemplateResult {
@@ -473,13 +572,13 @@ export class WsRail extends LitElement {
     </button>`;
   }
 
-  #link(href: string, icon: TemplateResult, title: string, isCurrent: boolean): TemplateResult {
+  #link(href: string, title: string, isCurrent: boolean): TemplateResult {
     return html`<a
-      class="item home"
+      class="item home short"
       href=${href}
       aria-current=${isCurrent ? 'page' : nothing}
       @click=${() => tell(this, 'rail-left')}
-      >${icon}<span class="title">${title}</span></a
+      ><span class="title">${title}</span></a
     >`;
   }
 }

@@ -23,7 +23,7 @@ export const styles = css`
   }
   ws-rail {
     grid-area: 3 / 1;
-    width: 232px;
+    width: var(--rail-width, 264px);
     border-inline-end: 1px solid var(--line);
     background: var(--shade);
   }

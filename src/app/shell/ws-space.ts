@@ -47,6 +47,7 @@ import './ws-topbar.ts';
 import { keepOffTypedLine, watchKeyboard } from '../../ui/typing.ts';
 import { oneNoticeAtATime } from '../status/urgency.ts';
 import { holdTyping } from '../../ui/hold-typing.ts';
+import { foldersAbove } from '../../workspace/model/folder-path.ts';
 
 @customElement('ws-space')
 export class WsSpace extends LitElement {
@@ -230,7 +231,7 @@ export class WsSpace extends LitElement {
             @pointerleave=${this.#author.leave}
             @keydown=${this.#author.leave}
             .session=${session}
-            .documents=${this.#documents.view.documents}
+            .documentId=${page}
             .page=${session.pageOf(page)}
             .values=${session.valuesOf(page)}
           ></ws-page>`,
@@ -318,6 +319,13 @@ export class WsSpace extends LitElement {
         .pageTitle=${this.#title}
         ?titled=${this.titled}
         .spaceName=${isElsewhere ? '' : (documents?.name ?? '')}
+        .folders=${
+          isElsewhere || this.shown === undefined
+            ? ''
+            : foldersAbove(session.catalogue.document, this.shown)
+                .map(({ title }) => title)
+                .join(' / ')
+        }
         ?joining=${this.joining}
         ?elsewhere=${isWaiting || isElsewhere}
         ?railOpen=${this.#panels.rail}

@@ -28,7 +28,7 @@ export const styles = css`
     gap: 10px;
   }
   .brand {
-    width: 215px;
+    width: calc(var(--rail-width, 264px) - 17px);
     border-inline-end: 1px solid var(--line);
     height: 51px;
   }
@@ -55,7 +55,7 @@ export const styles = css`
     display: none;
   }
   /* Never cut off with a long name. */
-  .titled .space + h1::before {
+  .titled .space + :is(h1, .space)::before {
     content: '/';
     padding-inline-end: 8px;
     color: var(--ink-3);
@@ -127,7 +127,7 @@ export const styles = css`
     .titled .space {
       display: none;
     }
-    .titled .space + h1::before {
+    .titled .space + :is(h1, .space)::before {
       content: none;
     }
   }

@@ -29,6 +29,8 @@ export class WsTopbar extends LitElement {
   /** The document's own title has been scrolled away, so the bar shows it. */
   @property({ type: Boolean }) titled = false;
   @property() spaceName = '';
+  /** The path of the folders that the document is in. */
+  @property() folders = '';
   @property({ type: Boolean }) railOpen = false;
   @property({ type: Boolean }) joining = false;
   /** No document of the space is shown: nobody is on it, and there is nothing to share. */
@@ -65,8 +67,9 @@ export class WsTopbar extends LitElement {
       >
         ${icons.menu}<span class="sr-only">${frameStrings.documents}</span>
       </button>
-      <div class="where ${this.titled ? 'titled' : ''}">
+      <div class="where ${this.titled || this.folders !== '' ? 'titled' : ''}">
         ${this.spaceName === '' ? html`<span class="app">${wordmark}</span>` : html`<span class="space">${this.spaceName}</span>`}
+        ${this.folders === '' ? nothing : html`<span class="space">${this.folders}</span>`}
         <h1 title=${this.pageTitle}>${this.pageTitle}</h1>
       </div>
       ${view.isReader ? html`<ws-reader></ws-reader>` : nothing}

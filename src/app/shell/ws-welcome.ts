@@ -50,8 +50,10 @@ export class WsWelcome extends LitElement {
         <button type="button" @click=${() => this.actions()['new-board']?.()}>${board}</button>
         <button type="button" @click=${() => this.actions()['new-poll']?.()}>${poll}</button>
         <button type="button" @click=${() => this.actions()['new-bookings']?.()}>${bookings}</button>
+        <button type="button" @click=${() => this.actions().import?.()}>${strings.welcome.import}</button>
       </p>
       <p><a href="${settingsHref}/add/">${strings.welcome.recover}</a></p>
+      <p><a href="playground.html" target="_blank">${strings.welcome.playground}</a></p>
       <a href="lab.html" target="_blank">${lab}</a>
     </section>`;
   }

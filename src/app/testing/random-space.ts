@@ -59,6 +59,8 @@ const text = some(
       '**The fee** goes up',
       '- [x] The fee',
       '> [out](https://example.org/)',
+      '> [!TIP]\n> $a_1 * b_2$ and [above](#minutes)',
+      '```js\nlet fee = 5\n```',
       'picture',
     ),
     fc.record({ to: fc.constantFrom('document', 'file'), at: fc.nat() }),
@@ -320,7 +322,13 @@ export async function screensOf(session: TestSession): Promise<unknown> {
     const content = await contentOf(kind);
     const box = window.document.createElement('div');
     for (const render of ['asMarkdown', 'asPaper'] as const)
-      box.append(fragmentOf(content?.[render]?.(session, id, listed.shown) ?? '', imageStore, hrefOf));
+      box.append(
+        fragmentOf(
+          content?.[render]?.(session, id, listed.shown) ?? '',
+          imageStore,
+          ({ documentId = id, part }) => `${hrefOf(documentId)}#${part}`,
+        ),
+      );
     const page = session.pageOf(id);
     const values = session.valuesOf(id).document;
     const threads = readThreads(values).map(one => {

@@ -13,6 +13,7 @@ import { ringUntilAccepted } from '../../services/push/client.ts';
 import '../../ui/tokens.css';
 import '../../ui/fonts.css';
 import './guest.css';
+import '../../ui/technical.css';
 import { startingLanguage } from './language.ts';
 import { loadLanguage, pageLanguage } from '../../ui/language.ts';
 import { watchToday } from '../../ui/today.ts';

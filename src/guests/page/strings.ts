@@ -6,6 +6,7 @@ import { rich, t, type Tag } from '../../ui/messages.ts';
 
 const translate = () => ({
   untitled: t('guestPage.untitled', 'Untitled'),
+  copyCode: t('guestPage.copyCode', 'Copy'),
   link: {
     loading: t('guestPage.link.loading', 'Loading…'),
     missing: t(

@@ -128,7 +128,7 @@ export interface SheetContent {
   readonly exhausted?: 'requests' | 'requestsOpen' | undefined;
 }
 
-/** Text, or an element. `detail`: the address of a link, or the first number of a list. */
+/** Text, or an element. `detail`: the address of a link, the first number of a list, a class of technical.css, a code block's language, or MathML's attributes as a query string. */
 export type PageNode = string | readonly [tag: string, children: readonly PageNode[], detail?: string];
 
 export type Content =

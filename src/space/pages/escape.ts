@@ -2,5 +2,11 @@
 
 const signs = /[\\`*~[\]<|]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|&(?=#?\w+;)/gu;
 
+/** Two dollar signs that could enclose a formula. Prices have none. */
+const formula = /\$\$|\$[^\s$](?:[^$]*[^\s$])?\$(?![\p{L}\p{N}])/u;
+
 /** For text inside a line, a link or a cell. */
-export const escapeInline = (text: string): string => text.replace(signs, '\\$&');
+export function escapeInline(text: string): string {
+  const escaped = text.replace(signs, '\\$&');
+  return formula.test(text) ? escaped.replace(/\$/g, '\\$&') : escaped;
+}

@@ -49,6 +49,19 @@ export const addComment =
     return deleteComment(card, list.idAt(at), comment);
   };
 
+/** Replaces a comment in its place. */
+export const editComment =
+  (card: OpId, id: OpId, comment: CardComment, text: string): Edit =>
+  document => {
+    const list = listOf(document, card);
+    const at = list.indexOf(id);
+    if (at === undefined || text === comment.text) return undefined;
+    const edited = { ...comment, text };
+    list.delete(at);
+    addComment(card, edited, at)(document);
+    return editComment(card, list.idAt(at), edited, comment.text);
+  };
+
 export const deleteComment =
   (card: OpId, id: OpId, comment: CardComment): Edit =>
   document => {

@@ -11,14 +11,10 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import type { CatalogueEntry } from './catalogue.ts';
+import { foldersTree, type Folder } from './folder-path.ts';
 
-export const foldersTree = 'folders';
+export { foldersTree, type Folder };
 
-export interface Folder {
-  readonly id: OpId;
-  readonly key: string;
-  readonly title: string;
-}
 /** A line of the list. `parent`: undefined at the top. */
 export type Row<T> = { readonly depth: number; readonly parent: Folder | undefined } & (
   | { readonly folder: Folder; readonly document?: undefined }
@@ -55,10 +51,16 @@ export function rowsOf<T extends CatalogueEntry>(catalogue: Document, documents:
   return rows;
 }
 
-export function addFolder(catalogue: Document, title: string, parent?: OpId): OpId {
+/** `closed`: lists show it closed until someone opens it on their device. */
+export function addFolder(
+  catalogue: Document,
+  title: string,
+  parent?: OpId,
+  more?: { readonly closed: true },
+): OpId {
   return catalogue
     .tree(foldersTree)
-    .create({ parent: parent ?? 'root', index: 0 }, { title: cleanTitle(title) });
+    .create({ parent: parent ?? 'root', index: 0 }, { title: cleanTitle(title), ...more });
 }
 
 /** `folder`: undefined is the top. A folder does not move into itself. */

@@ -153,6 +153,7 @@ class Reader {
           this.#hide(node, footnoteName(written), 'drawn');
         break;
       case 'URL':
+      case 'Formula':
         this.#verbatim(node, [node]);
         break;
       case 'Autolink':
@@ -218,7 +219,10 @@ class Reader {
     const isOwn = address.startsWith('peerloom:');
     const { labels } = this.#options;
     const isLink =
-      isOwn || safeHref(address) !== undefined || (labels !== undefined && close?.to !== node.to);
+      isOwn ||
+      address.startsWith('#') ||
+      safeHref(address) !== undefined ||
+      (labels !== undefined && close?.to !== node.to);
     const isDrawn =
       labels === undefined ? isOwn && !this.#isInCell && fileIdIn(address) === undefined : labels === 'links';
     // What leads nowhere is drawn as it was written.

@@ -1,11 +1,13 @@
 /** The parts of an opened card below its fields: its comments, and moving it to another board. */
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import type { DocumentId } from '../../../base/ids.ts';
 import { truncate } from '../../../base/shorten.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import { askFor } from '../../../ui/ask.ts';
 import { draftField, submitDraft } from '../../../ui/field.ts';
-import { withMentions } from '../../../ui/mentions.ts';
+import { commentText } from '../../links/comment-text.ts';
+import { beginEditing, editForm, isEdited } from '../../comments/edit-form.ts';
+import { strings as commentStrings } from '../../comments/strings.ts';
 import { keyOf } from '../../../base/values.ts';
 import { whenOf } from '../../../ui/format.ts';
 import { selfOf } from '../../people/directory.ts';
@@ -19,6 +21,7 @@ import {
   addComment,
   cardCommentLengthMax,
   deleteComment,
+  editComment,
   readComments,
 } from '../../../workspace/model/card-comments.ts';
 import { moveToBoard } from './move-to-board.ts';
@@ -29,6 +32,7 @@ import '../../people/ws-mentions.ts';
 const strings = all.opened;
 
 export function commentsOf(
+  host: LitElement,
   editing: Editing,
   card: OpId,
   directory: Directory,
@@ -44,6 +48,7 @@ export function commentsOf(
       editing.apply(addComment(card, { by: self, wallMs: Date.now(), text })),
     );
   };
+  const draftId = (comment: OpId): string => `${editing.documentId}/${keyOf(card)}/comment/${keyOf(comment)}`;
   return html`<section class="comments" aria-label=${strings.comments}>
     <ul aria-live="polite">
       ${comments.map(
@@ -54,6 +59,14 @@ export function commentsOf(
               ${whenOf(comment.wallMs, Date.now())}
               <button
                 type="button"
+                ?hidden=${isReader || !editing.session.writerOf(comment.id.replicaId).self || !isSamePerson(comment.by, self, directory)}
+                aria-label=${commentStrings.editYours}
+                @click=${() => void beginEditing(host, draftId(comment.id), comment.text)}
+              >
+                ${commentStrings.edit}
+              </button>
+              <button
+                type="button"
                 ?hidden=${isReader || !isSamePerson(comment.by, self, directory)}
                 aria-label=${strings.removeComment(truncate(comment.text, 40))}
                 @click=${() => editing.apply(deleteComment(card, comment.id, comment))}
@@ -61,7 +74,7 @@ export function commentsOf(
                 ${strings.remove}
               </button>
             </p>
-            <p dir="auto">${withMentions(comment.text, directory)}</p>
+            ${isEdited(host, draftId(comment.id)) ? editForm(host, editing.session, draftId(comment.id), text => editing.apply(editComment(card, comment.id, comment, text))) : html`<p dir="auto">${commentText(comment.text, editing.session, directory)}</p>`}
           </li>`,
       )}
     </ul>

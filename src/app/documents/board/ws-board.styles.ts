@@ -152,6 +152,12 @@ export const styles = css`
     cursor: pointer;
     overflow-wrap: anywhere;
     touch-action: manipulation;
+    -webkit-touch-callout: none;
+    -webkit-user-select: none;
+    user-select: none;
+  }
+  .columns.dragging {
+    scroll-snap-type: none;
   }
   .card:hover {
     border-color: var(--line-control);

@@ -49,6 +49,7 @@ import '../../../ui/ws-menu.ts';
 import '../../people/ws-avatar.ts';
 import './ws-card.ts';
 import { today } from '../../../ui/today.ts';
+import { dragByFinger } from './finger-drag.ts';
 
 /** While someone types in a note, the board is read at most this often. */
 const notesEveryMs = 250;
@@ -179,10 +180,35 @@ export class WsBoard extends DocumentScreen {
     this.requestUpdate();
   }
   #dragOver(event: DragEvent, column: Column): void {
-    const dragged = this.#dragged;
-    if (dragged === undefined) return;
+    if (this.#dragged === undefined) return;
     event.preventDefault();
-    const index = dropIndex(event.currentTarget as HTMLElement, event.clientY, column, dragged);
+    this.#hover(event.currentTarget as HTMLElement, event.clientY, column, this.#dragged);
+  }
+  readonly #touched = {
+    passive: false,
+    handleEvent: (event: TouchEvent): void =>
+      dragByFinger(event, this.renderRoot as ShadowRoot, {
+        start: key => {
+          if (!this.isReader)
+            this.#dragged = this.#board.columns.flatMap(({ cards }) => cards).find(one => one.key === key);
+          this.requestUpdate();
+          return this.#dragged !== undefined;
+        },
+        over: (section, clientY) => {
+          const column = this.#board.columns.find(({ key }) => key === section.dataset.column);
+          if (column && this.#dragged) this.#hover(section, clientY, column, this.#dragged);
+        },
+        end: isDropped => {
+          const { drop } = this;
+          const column = this.#board.columns.find(({ key }) => key === drop?.column);
+          const card = this.#dragged;
+          this.#dragEnd();
+          if (isDropped && card && column && drop) this.#move(card.id, column.id, drop.index);
+        },
+      }),
+  };
+  #hover(section: HTMLElement, clientY: number, column: Column, dragged: Card): void {
+    const index = dropIndex(section, clientY, column, dragged);
     if (this.drop?.column !== column.key || this.drop.index !== index)
       this.drop = { column: column.key, index };
   }
@@ -315,6 +341,7 @@ export class WsBoard extends DocumentScreen {
     const dropCard = dropAt === undefined ? undefined : column.cards[dropAt];
     return html`<section
       class="column"
+      data-column=${column.key}
       aria-label=${column.title || strings.untitledColumn}
       @dragover=${(event: DragEvent) => this.#dragOver(event, column)}
       @drop=${(event: DragEvent) => this.#dropped(event, column)}
@@ -362,7 +389,7 @@ export class WsBoard extends DocumentScreen {
     return html`<div class="sheet">
         ${this.titleField(strings.boardName, strings.placeholder)}${this.#filter.bar(this.#all, this.viewer.directory)}
       </div>
-      <div class="columns">
+      <div class="columns ${this.#dragged ? 'dragging' : ''}" @touchstart=${this.#touched}>
         ${repeat(
           columns,
           column => column.key,

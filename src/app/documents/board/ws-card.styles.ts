@@ -152,6 +152,15 @@ export const styles = css`
     min-height: 24px;
     margin-inline-start: auto;
   }
+  .by button:not([hidden]) + button {
+    margin-inline-start: 8px;
+  }
+  .comments a {
+    color: var(--thread);
+  }
+  .comments .editing {
+    flex-wrap: wrap;
+  }
   .foot {
     display: flex;
     flex-wrap: wrap;

@@ -217,7 +217,7 @@ export class WsCard extends LitElement {
           .checked=${live(card.isDone === true)}
           @change=${() => editing.apply(setCardValue(id, 'done', card.isDone !== true))}
       /></label>
-      ${commentsOf(editing, id, this.directory, isReader)}
+      ${commentsOf(this, editing, id, this.directory, isReader)}
       ${isReader ? nothing : html`<ws-card-history .session=${editing.session} .boardId=${editing.documentId} key=${card.key}></ws-card-history>`}
       <div class="foot" ?hidden=${isReader}>
         <button type="button" class="button quiet" @click=${() => chooseFiles(files => this.#attach(files))}>

@@ -30,7 +30,8 @@ const beforeDeleting =
     // Inside an address, the key edits that address.
     if (roles.has(units[at]) && roles.get(units[at]) === roles.get(units[at - 1])) return false;
     while (spanOf(roles.get(ahead(at)))) at += step;
-    const atom = atoms.find(one => one.at(step < 0 ? -1 : 0) === ahead(at));
+    // A formula shows its source beside the caret, and is edited like text.
+    const atom = atoms.find(one => one.at(step < 0 ? -1 : 0) === ahead(at) && one[0]?.text !== '$');
     if (atom || at !== line.at)
       view.dispatch({ selection: { anchor: from + at, head: from + at + step * (atom?.length ?? 0) } });
     return false;

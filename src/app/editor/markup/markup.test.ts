@@ -14,7 +14,7 @@ import { linkTo } from '../link-edits.ts';
 import { focusCaret } from '../preview/cell-editor.ts';
 import { preview } from '../preview/preview.ts';
 import { insertTable } from '../table-edits.ts';
-import { formatting } from '../../page/writing-aids.ts';
+import { textAids } from '../../page/writing-aids.ts';
 import { htmlOfExport } from '../../testing/random-user/exported.ts';
 import { setCursors } from '../../../space/codemirror/remote-cursors.ts';
 import { replica } from '../../testing/plain-status.ts';
@@ -190,7 +190,7 @@ test.each([
   ['%', 'Digit5', { altKey: true, shiftKey: true }, '- ~~a~~'],
 ])('the key %s at %s with %j makes an item %j', (key, code, held, text) => {
   const page = open('- ‸a‸');
-  editor.extend(formatting(undefined));
+  editor.extend(textAids(undefined));
   editor.view.contentDOM.dispatchEvent(new KeyboardEvent('keydown', { key, code, ...held }));
   expect(page.text()).toBe(text);
 });
@@ -201,7 +201,7 @@ test.each([
   ['a‸', false],
 ])('Ctrl+K in %j asks for a link: %s', async (marked, asks) => {
   open(marked);
-  editor.extend(formatting(undefined));
+  editor.extend(textAids(undefined));
   await press('Mod-k');
   expect(editor.view.dom.querySelector('[aria-label="Address of the link"]') !== null).toBe(asks);
 });

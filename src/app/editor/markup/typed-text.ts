@@ -12,8 +12,12 @@ import { unitsOf, type Kind, type Styles } from '../../../workspace/merge/markup
 import { itemNumbersOf, marksOf, prefixOf } from '../../../workspace/text/line-marks.ts';
 import { listItemAt, numberAfter } from '../../../workspace/merge/markup/list-model.ts';
 
-/** The text ends in code or an address, where a backslash would stay. */
+/** A `$` that may begin a formula, and is not closed yet. A price is followed by a word. */
+const openFormula = /(?:^|[^\p{L}\p{N}\\$])(?:\$\$|\$(?![\s.,;:!?)]|\d\S*\s+\p{L}{2}))[^$]*$/u;
+
+/** The text ends in code, a formula or an address, where a backslash would stay. */
 const endsVerbatim = (text: string): boolean =>
+  openFormula.test(text) ||
   text.replace(/\\[\\`]/g, '').split(/`+/).length % 2 === 0 ||
   /:\/\/|www\.|\]\(/.test(text.split(/[\s)]/).at(-1) ?? '');
 

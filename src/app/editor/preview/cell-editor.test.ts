@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { cdp, userEvent } from 'vitest/browser';
 import '../../../ui/tokens.css';
-import { formatting } from '../../page/writing-aids.ts';
+import { textAids } from '../../page/writing-aids.ts';
 import { PlainPage } from '../../testing/plain-page.ts';
 import { PlainValues } from '../../testing/plain-values.ts';
 import { openSession } from '../../testing/session.ts';
@@ -32,7 +32,7 @@ async function open(text: string, cell?: number) {
   });
   const session = await openSession();
   session.setProfile({ name: 'Sam Hill', colour: 1 });
-  editor.extend(formatting(session));
+  editor.extend(textAids(session));
   close = () => {
     editor.close();
     root.remove();

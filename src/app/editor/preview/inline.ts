@@ -8,7 +8,6 @@ import type { DocumentId } from '../../../base/ids.ts';
 import { imageIdOf } from '../../images/image-store.ts';
 import { fileIdIn } from '../../../space/files/address.ts';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
-import { safeHref } from '../../../workspace/export/safe-href.ts';
 import { letterOf } from '../../../workspace/text/syntax/entities.ts';
 import { footnoteName } from '../../../workspace/text/syntax/footnotes.ts';
 import {
@@ -17,6 +16,8 @@ import {
   writtenTarget,
   type Definitions,
 } from '../../../workspace/text/syntax/link-targets.ts';
+import { hrefOfAddress, isAppHref, parseAddress, type HrefOf } from '../../links/address.ts';
+import { formulaElement } from '../../technical/formula.ts';
 
 const elements: Readonly<Record<string, string>> = {
   Emphasis: 'em',
@@ -43,8 +44,7 @@ export interface Source {
   readonly picture?: (id: DocumentId, label: string) => Node | undefined;
   /** An attached file; without this it is a link to its address, which an export replaces. */
   readonly file?: (id: string, label: string) => Node;
-  /** Where a document of this space is; undefined: nowhere that the reader could go. */
-  readonly hrefOf?: (id: DocumentId) => string | undefined;
+  readonly hrefOf?: HrefOf | undefined;
   /** What the page defines for all of its text. */
   readonly definitions?: () => Definitions | undefined;
   /** What is inside a link cannot be one. */
@@ -95,6 +95,7 @@ export function appendInline(
     else if (child.name === 'Escape') put(child.to, written.slice(1));
     else if (child.name === 'Entity') put(child.to, letterOf(written));
     else if (child.name === 'InlineCode') put(child.to, codeOf(child, source));
+    else if (child.name === 'Formula') put(child.to, formulaElement(written.replace(/\n *>/g, '\n')));
     else if (child.name === 'FootnoteCall') {
       const note = footnoteName(written);
       if (source.definitions?.()?.footnotes.has(note) === true) put(child.to, noteSign(note));
@@ -160,14 +161,15 @@ function appendLink(parent: HTMLElement, node: SyntaxNode, source: Source, depth
     else parent.append(shown);
     return;
   }
-  const href = id === undefined ? safeHref(address ?? '') : hrefOf?.(id);
+  const href = hrefOfAddress(address ?? '', hrefOf);
+  const isOwn = parseAddress(address ?? '') !== undefined;
   // What leads nowhere stays as it was written, so that everybody sees where it was to lead.
-  if (href === undefined && id === undefined) appendInline(parent, node, source, depth + 1);
+  if (href === undefined && !isOwn) appendInline(parent, node, source, depth + 1);
   else if (href === undefined || isInLink) append(parent);
   else {
     const link = document.createElement('a');
     link.href = href;
-    if (id === undefined) Object.assign(link, { target: '_blank', rel: 'noopener noreferrer' });
+    if (!isOwn && !isAppHref(href)) Object.assign(link, { target: '_blank', rel: 'noopener noreferrer' });
     const title = linkTitleOf(
       node,
       (from, to) => text.slice(from, to),

@@ -1,6 +1,6 @@
 /**
  * Hides the marks (syntax characters) of Markdown. Only what has no other way to be edited shows under the
- * caret: a fence with its language, a rule, a comment, and the inside of a picture or a footnote's sign.
+ * caret: a fence with its language, a rule, a comment, a formula, a callout's kind, and the inside of a picture or a footnote's sign.
  *
  * Empty lines are drawn as the space between paragraphs.
  */
@@ -32,6 +32,10 @@ import { FileWidget } from './files.ts';
 import { imageArrived, imageOf } from './images.ts';
 import { touchedRanges } from './touch.ts';
 import { contentStrings } from '../content-strings.ts';
+import { parseAddress } from '../../links/address.ts';
+import { calloutOf } from '../../technical/callouts.ts';
+import { calloutTitles } from '../../technical/strings.ts';
+import { formulaElement } from '../../technical/formula.ts';
 
 class Sign extends WidgetType {
   readonly #class: string;
@@ -55,11 +59,33 @@ class Sign extends WidgetType {
   }
 }
 
+class Formula extends WidgetType {
+  readonly #written: string;
+  constructor(written: string) {
+    super();
+    this.#written = written;
+  }
+  override eq(other: Formula): boolean {
+    return other.#written === this.#written;
+  }
+  override toDOM(view: EditorView): HTMLElement {
+    const element = formulaElement(this.#written);
+    // Its height changes when the typesetter has loaded.
+    new MutationObserver(() => view.requestMeasure()).observe(element, { childList: true });
+    element.addEventListener('mousedown', event => {
+      event.preventDefault();
+      view.dispatch({ selection: { anchor: view.posAtDOM(element) + this.#written.search(/[^$\n]/) } });
+      view.focus();
+    });
+    return element;
+  }
+}
+
 const rule = new Sign('md-rule');
 /** After a picture from elsewhere. */
 const arrow = new Sign('md-arrow');
 const lineBreak = new Sign('', '\n');
-const bareLink = Decoration.mark({ attributes: { role: 'link' } });
+const bareLink = Decoration.mark({ class: 'md-url', attributes: { role: 'link' } });
 const note = Decoration.mark({ class: 'md-note' });
 const quoted = Decoration.line({ class: 'md-quoted' });
 /**
@@ -72,8 +98,9 @@ const code = Decoration.mark({ class: 'md-inline-code' });
 
 const gap = Decoration.line({ class: 'md-gap' });
 const fence = Decoration.line({ class: 'md-fence' });
+/** A further line of a formula, which is drawn on its first. */
+const folded = Decoration.line({ class: 'formula-line' });
 const under = Decoration.line({ class: 'md-under' });
-const ofLines = new Set([quoted, gap, fence, under]);
 
 interface Context {
   readonly state: EditorState;
@@ -100,7 +127,7 @@ function decorate(view: EditorView, asked: TextSpan[]): DecorationSet {
         placed.push(together.range(from - 1, to + behind[0].length));
     },
     mark: (from, to, decoration) => {
-      if (to > from || ofLines.has(decoration)) placed.push(decoration.range(from, to));
+      if (to > from || decoration.point) placed.push(decoration.range(from, to));
     },
     isTouched: (from, to) => {
       const range = { from, to };
@@ -175,6 +202,14 @@ function enter(node: SyntaxNodeRef, context: Context): boolean {
     case 'Blockquote':
       quoteLines(from, to, context);
       return true;
+    case 'Formula':
+      if (isTouched(from, to)) return false;
+      hide(from, to, new Formula(state.sliceDoc(from, to).replace(/\n *>/g, '\n')));
+      for (let line = state.doc.lineAt(from); line.to < to;) {
+        line = state.doc.lineAt(line.to + 1);
+        if (line.to <= to) mark(line.from, line.from, folded);
+      }
+      return false;
     case 'QuoteMark':
       quoteMark(node, context);
       return true;
@@ -244,11 +279,15 @@ function listMark(node: SyntaxNode, { state, hide, count, isTouched }: Context):
   if (blanks > 0) hide(indentFrom(state, node.from), node.to + blanks, bulletOf(node, state, count));
 }
 
-function quoteLines(from: number, to: number, { state, mark, sight }: Context): void {
+function quoteLines(from: number, to: number, { state, hide, mark, isTouched, sight }: Context): void {
+  const callout = calloutOf(state.sliceDoc(from, Math.min(to, from + 24)));
+  const look = callout && Decoration.line({ class: `md-quoted callout callout-${callout.kind}` });
+  if (callout && !isTouched(from + callout.from, from + callout.to))
+    hide(from + callout.from, from + callout.to, new Sign('callout-title', calloutTitles[callout.kind]));
   const end = Math.min(to, sight.to);
   for (let at = Math.max(from, sight.from); at <= end;) {
     const line = state.doc.lineAt(at);
-    mark(line.from, line.from, quoted);
+    mark(line.from, line.from, look ?? quoted);
     at = line.to + 1;
   }
 }
@@ -288,8 +327,6 @@ function headerMark(node: SyntaxNode, { state, hide, mark, isTouched }: Context)
   if (!isTouched(node.to, node.to)) hide(node.from, node.to + space);
 }
 
-const open = (href: string, more = ''): string => `${href}${more}\n${contentStrings.openLink}`.trim();
-
 const definitionsIn = (state: EditorState): Definitions =>
   definitionsOf(syntaxTree(state), (from, to) => state.sliceDoc(from, to));
 const addressIn = (state: EditorState, node: SyntaxNode): string =>
@@ -324,18 +361,17 @@ function file(node: SyntaxNode, { state, hide }: Context): boolean {
 /** Shows only a link's text. An address that is not allowed stays visible, and is no link. */
 function link(node: SyntaxNode, { state, hide, mark }: Context): void {
   const address = addressIn(state, node);
-  // A document's address means nothing to a reader.
-  const href = imageIdOf(address) === undefined ? safeHref(address) : '';
-  if (href === undefined) return;
+  if (parseAddress(address) === undefined && safeHref(address) === undefined) return;
   const marks = node.getChildren('LinkMark');
   const [first, second] = marks;
   if (first === undefined || second === undefined) return;
   if (node.name === 'Autolink') {
     for (const { from, to } of marks) hide(from, to);
+    mark(first.to, second.from, bareLink);
     return;
   }
   if (second.from === first.to) return;
-  mark(first.to, second.from, Decoration.mark({ class: 'md-link', attributes: { title: open(href) } }));
+  mark(first.to, second.from, Decoration.mark({ class: 'md-link' }));
   // It encloses what is kept `together` with its last letter, which would otherwise split it into two links.
   const end = node.to + (closing.exec(state.sliceDoc(node.to, node.to + 4))?.[0].length ?? 0);
   const name = shownInline(state.sliceDoc(first.to, second.from)).text;
@@ -355,9 +391,8 @@ function image(node: SyntaxNode, { state, hide, mark }: Context, active: boolean
     if (!active) hide(node.from, node.to, imageOf(id, altText.replace(/\s+/g, ' ')));
     return;
   }
-  const href = safeHref(address);
-  if (href === undefined || altText === '') return;
-  const title = open(href, `\n${contentStrings.remotePicture}`);
+  if (safeHref(address) === undefined || altText === '') return;
+  const title = contentStrings.remotePicture;
   // In a link, it is that link which people follow.
   const isLink = node.parent?.name !== 'Link';
   const look = {

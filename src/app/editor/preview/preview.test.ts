@@ -85,7 +85,7 @@ test('Markdown syntax is hidden, also under the caret', async () => {
   );
   expect(copied.getData(markdownType)).toBe(markdown);
   expect(page.edits).toEqual([]);
-  expect(root.querySelector('.md-link')?.getAttribute('title')).toContain('https://example.org');
+  expect(root.querySelector('[role=link] .md-link')).not.toBeNull();
 });
 
 test('a page opens with its Markdown syntax hidden, and typing a letter breaks no heading', async () => {

@@ -19,6 +19,9 @@ import { cellEditor } from './cell-editor.ts';
 /** @public Used through `load.editor`, which knip cannot follow. */
 export { titleLine } from '../title-line.ts';
 
+/** @public Likewise. */
+export { hrefOfTargets } from '../links.ts';
+
 export { ImageStore } from '../../images/image-store.ts';
 
 /** Draws Markdown in its formatted form. */

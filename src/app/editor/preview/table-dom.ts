@@ -76,16 +76,16 @@ function resize(
   for (; length > count; length--) parent.lastElementChild?.remove();
 }
 
-export function cellContent(
-  markdown: string,
-  definitions: Source['definitions'] = () => undefined,
-): HTMLElement {
+/** What the links in a cell lead to. */
+type Links = Pick<Source, 'definitions' | 'hrefOf'>;
+
+export function cellContent(markdown: string, links: Links = {}): HTMLElement {
   const content = document.createElement('span');
   const text = `| ${markdown} |\n|-|`;
   const node = /[^\p{L}\p{N} ]/u.test(markdown)
     ? language.parser.parse(text).topNode.firstChild?.firstChild?.getChild('TableCell')
     : undefined;
-  if (node) appendInline(content, node, { text, definitions });
+  if (node) appendInline(content, node, { text, ...links });
   else content.append(markdown);
   return content;
 }
@@ -94,13 +94,13 @@ export class TableDom {
   readonly #box: HTMLElement;
   readonly #table = document.createElement('table');
   readonly #body: HTMLElement;
-  readonly #definitions: NonNullable<Source['definitions']>;
+  readonly #links: Links;
   /** The Markdown that each row and cell shows. */
   readonly #shown = new WeakMap<Element, string>();
   #layout = '';
 
-  constructor(box: HTMLElement, definitions: NonNullable<Source['definitions']>) {
-    [this.#box, this.#definitions] = [box, definitions];
+  constructor(box: HTMLElement, links: Links) {
+    [this.#box, this.#links] = [box, links];
     this.#table.createTHead().insertRow();
     this.#body = this.#table.createTBody();
     box.append(this.#table);
@@ -158,6 +158,6 @@ export class TableDom {
     if (this.#shown.get(cell) === written) return;
     this.#shown.set(cell, written);
     cell.querySelector(':scope > span')?.remove();
-    cell.prepend(cellContent(written, this.#definitions));
+    cell.prepend(cellContent(written, this.#links));
   }
 }

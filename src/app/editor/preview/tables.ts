@@ -38,6 +38,7 @@ import { asideOf } from './asides.ts';
 import { TableDom } from './table-dom.ts';
 import { touchedRanges } from './touch.ts';
 import { contentStrings } from '../content-strings.ts';
+import { hrefOfTargets } from '../links.ts';
 
 /** A larger table is shown as its text, because all of a drawn one is laid out. */
 const unitsMax = 60_000;
@@ -75,9 +76,10 @@ class TableWidget extends WidgetType {
   override toDOM(view: EditorView): HTMLElement {
     const box = document.createElement('div');
     box.className = 'md-table-box';
-    const dom = new TableDom(box, () =>
-      definitionsOf(syntaxTree(view.state), (from, to) => view.state.sliceDoc(from, to)),
-    );
+    const dom = new TableDom(box, {
+      definitions: () => definitionsOf(syntaxTree(view.state), (from, to) => view.state.sliceDoc(from, to)),
+      hrefOf: view.state.facet(hrefOfTargets),
+    });
     doms.set(box, dom);
     dom.draw(this.#text, this.#table);
     box.addEventListener('scroll', () => view.dispatch({ effects: widgetMoved.of(null) }), { passive: true });

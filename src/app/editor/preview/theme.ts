@@ -31,6 +31,7 @@ export const previewTheme = EditorView.theme({
     background: 'var(--veil)',
     boxDecorationBreak: 'clone',
   },
+  '.md-link, .md-url': { cursor: 'pointer', WebkitTouchCallout: 'none' },
   '.md-link': {
     textDecoration: 'underline',
     textDecorationColor: 'color-mix(in oklch, var(--thread) 45%, transparent)',

@@ -15,7 +15,7 @@ import { markConflicts } from '../../merge/conflict-marks.ts';
 import { openConflicts, resolveConflict } from '../../../workspace/merge/conflicts.ts';
 import { entriesFor } from '../../merge/own-entries.ts';
 import '../../merge/ws-review-list.ts';
-import { formatting } from '../../page/writing-aids.ts';
+import { textAids } from '../../page/writing-aids.ts';
 import '../../page/ws-reading.ts';
 import type { ContentSession } from '../../session/space-session.ts';
 import { PlainValues } from '../plain-values.ts';
@@ -95,7 +95,7 @@ class InPageDevice implements Device {
       preview,
     });
     editor.extend([
-      formatting(this.session),
+      textAids(this.session),
       clipboard({ imageStore: this.#imageStore, report: () => undefined }),
     ]);
     // The binding lays out the page after each edit that it receives, to keep the scroll position. Nobody scrolls here.

@@ -14,7 +14,8 @@ const names = ['Ana', 'Bo', 'Cy', 'Dee', 'Eli'];
 const prose = '# xx\n\nxx **xx xx** N _xx_\n## xx\n\n- [ ] xx xx\n- [ ] xx\n\nxx [xx](http://localhost/)\n\n';
 const table =
   '| xx | xx | xx |\n| --- | --- | --- |\n| xx | N | xx |\n| xx | N | **xx** |\n|  |  |  |\n\nxx\n\n';
-const pages = { prose, tables: `# xx\n\n${table}`, all: prose + table };
+const technical = '# xx\n\nxx $N + x$ xx\n\n> [!TIP]\n> xx xx\n\n```py\nxx = N\n```\n\n$$x = N$$\n\nxx\n\n';
+const pages = { technical, prose, tables: `# xx\n\n${table}`, all: prose + table };
 
 export interface Outcome {
   readonly faults: readonly string[];

@@ -51,8 +51,8 @@ export type Step = readonly [
 ];
 
 export interface Story {
-  /** `prose` and `tables` narrow a search to one half of the editor. */
-  readonly scope: 'all' | 'prose' | 'tables';
+  /** `prose` and `tables` narrow a search to one half of the editor. `technical` has code, formulas and a callout. */
+  readonly scope: 'all' | 'prose' | 'tables' | 'technical';
   readonly devices: number;
   readonly hasPartitions: boolean;
   readonly steps: readonly Step[];

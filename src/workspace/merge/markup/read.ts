@@ -10,14 +10,14 @@ import { assign, kinds, textOf, type Role, type Roles, type Span, type Unit } fr
 export interface Inline {
   /** Outer ones first. */
   readonly spans: Span[];
-  /** What no delimiter may cut: pictures, files, tags, entities, escaped characters. */
+  /** What no delimiter may cut: pictures, files, formulas, tags, entities, escaped characters. */
   readonly atoms: (readonly Unit[])[];
   readonly roles: Roles;
 }
 
 /** With this before it, any text is a paragraph. */
 const lead = '. ';
-const atomNames = new Set(['Image', 'Autolink', 'HTMLTag', 'Entity', 'FootnoteCall', 'Escape']);
+const atomNames = new Set(['Image', 'Autolink', 'HTMLTag', 'Entity', 'FootnoteCall', 'Escape', 'Formula']);
 
 export function readInline(passage: readonly Unit[], roles: Roles = new Map()): Inline {
   const inline: Inline = { spans: [], atoms: [], roles };

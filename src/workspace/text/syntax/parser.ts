@@ -15,6 +15,7 @@ import { findFrontMatter, frontMatter } from './front-matter.ts';
 import { innerBrackets } from './inner-brackets.ts';
 import { longParagraphs } from './long-paragraphs.ts';
 import { steadyParse } from './steady-parse.ts';
+import { formulas } from './formulas.ts';
 
 /**
  * Quotes in lists in quotes, deeper than anybody reads. Code that walks a deeper tree would fail.
@@ -70,9 +71,9 @@ const bounded: MarkdownConfig = {
  * Every inline mark and address has one of these. Most cells of a table have none, and each keystroke parses
  * all cells.
  */
-export const inlineSign = /[\n\\`*_~[\]<&:@]|www\./i;
+export const inlineSign = /[\n\\`*_~[\]<&:@$]|www\./i;
 /** The same, but a line break counts only if it is hard. A large paste of plain lines then needs no inline parsing. */
-const inlineMarkup = /[\\`*_~[\]<&:@]|www\.| {2}\n/i;
+const inlineMarkup = /[\\`*_~[\]<&:@$]|www\.| {2}\n/i;
 
 /** A program may write CRLF. To the parser a CR is a trailing space, so no position moves. */
 const withoutReturns = (input: Input): Input => ({
@@ -92,7 +93,7 @@ const withoutReturns = (input: Input): Input => ({
 export function pageParser(more: MarkdownConfig = {}): MarkdownParser {
   const made = parser.configure([
     [Table, TaskList, Strikethrough, addresses],
-    [frontMatter, footnotes, innerBrackets],
+    [frontMatter, footnotes, innerBrackets, formulas],
     [bounded, longParagraphs],
     more,
   ]);

@@ -1,0 +1,14 @@
+/** UI strings about links and a page's contents. */
+import { t } from '../../ui/messages.ts';
+
+export const linkStrings = {
+  link: t('links.link', 'Link'),
+  edit: t('links.edit', 'Edit'),
+  copy: t('links.copy', 'Copy'),
+  copyLink: t('links.copyLink', 'Copy link'),
+  copied: t('links.copied', 'Copied.'),
+  notCopied: t('links.notCopied', 'The browser did not allow copying.'),
+  missing: t('links.missing', 'Deleted, or not here yet'),
+  newPage: (title: string): string => t('links.newPage', 'New page “{title}”', { title }),
+  contents: t('links.contents', 'Contents'),
+};

@@ -1,0 +1,130 @@
+/** Finds the documents, headings and cards that links lead to, and the links that lead to them. */
+import type { DocumentId } from '../../base/ids.ts';
+import { cleanTitle, keyOf } from '../../base/values.ts';
+import { boardTree } from '../../workspace/model/board.ts';
+import { readCatalogue } from '../../workspace/model/catalogue.ts';
+import { foldersAbove } from '../../workspace/model/folder-path.ts';
+import { Note } from '../../workspace/model/notes.ts';
+import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
+import { headingLike, headingsOf, slugOf, type Heading } from '../../workspace/text/headings.ts';
+import { anchorFrom, anchorValue } from '../comments/comments.ts';
+import { untitledOf } from '../documents/by-kind.ts';
+import { decoded } from '../documents/file-names.ts';
+import { documentHref, parseRoute } from '../session/route.ts';
+import type { ContentSession } from '../session/space-session.ts';
+
+export type LinkSession = ContentSession;
+
+export const entriesOf = ({ catalogue, firstPage }: LinkSession) =>
+  readCatalogue(catalogue.document, firstPage).documents;
+type Entry = ReturnType<typeof entriesOf>[number];
+
+export const titleOfEntry = (session: LinkSession, { documentId, kind, title }: Entry): string =>
+  title ||
+  (kind === 'page' ? titleOf(session.pageOf(documentId).start(titleUnits).split('\n')) : untitledOf(kind));
+
+const parsed = new WeakMap<object, { readonly text: string; readonly headings: readonly Heading[] }>();
+
+export function headingsIn(session: Pick<LinkSession, 'pageOf'>, documentId: DocumentId): readonly Heading[] {
+  const page = session.pageOf(documentId);
+  const text = page.text();
+  const known = parsed.get(page);
+  if (known?.text === text) return known.headings;
+  const headings = headingsOf(text);
+  parsed.set(page, { text, headings });
+  return headings;
+}
+
+/** By slug: where the heading is that had it before it was reworded. Links are never rewritten for that. */
+const formerSlugs = 'former-slugs';
+
+export function recordSlug(session: LinkSession, documentId: DocumentId, slug: string, at: number): void {
+  const anchor = anchorValue(session.pageOf(documentId).anchorOf(at, at + 1));
+  session.valuesOf(documentId).transact(document => void document.map(formerSlugs).set(slug, anchor));
+}
+
+export function headingOf(session: LinkSession, documentId: DocumentId, part: string): Heading | undefined {
+  const slug = decoded(part);
+  const headings = headingsIn(session, documentId);
+  const named = headings.find(one => one.slug === slug);
+  if (named !== undefined) return named;
+  const page = session.pageOf(documentId);
+  const former = session.valuesOf(documentId).document.map(formerSlugs);
+  const key = former.keys().find(one => one === slug || one === slugOf(slug));
+  const anchor = key === undefined ? undefined : anchorFrom(former.get(key));
+  const at = anchor && page.positionOf(anchor)?.from;
+  return (
+    headings.find(({ from, to }) => at !== undefined && from <= at && at <= to) ??
+    headingLike(page.text(), headings, slug)
+  );
+}
+
+export function cardsIn(session: LinkSession, documentId: DocumentId) {
+  const { document } = session.valuesOf(documentId);
+  const tree = document.tree(boardTree);
+  return tree.children(undefined).flatMap(column =>
+    tree.children(column).map(id => ({
+      key: keyOf(id),
+      title: cleanTitle(tree.get(id, 'title')),
+      // Most cards have none, and opening a note's text takes time.
+      note: () =>
+        document.map('notes').has(keyOf(id)) || tree.get(id, 'note')
+          ? new Note(session, documentId, boardTree, id)
+          : undefined,
+    })),
+  );
+}
+
+/** An import gives cards new keys, so an imported link names a card by the slug of its title. */
+export const cardOf = (session: LinkSession, documentId: DocumentId, part: string) =>
+  cardsIn(session, documentId).find(({ key, title }) => key === part || slugOf(title) === decoded(part));
+
+/** The folders, the document and the part that `href` leads to. Undefined: no document of this space. */
+export function pathOf(session: LinkSession, href: string): readonly string[] | undefined {
+  const route = parseRoute(href.slice(href.indexOf('#') + 1));
+  if (route?.type !== 'document') return undefined;
+  const { documentId, part } = route;
+  const entry = entriesOf(session).find(one => one.documentId === documentId);
+  if (entry === undefined) return undefined;
+  const partOf = entry.kind === 'board' ? cardOf : headingOf;
+  const inner = part === undefined ? undefined : partOf(session, documentId, part);
+  return [
+    ...foldersAbove(session.catalogue.document, documentId).map(({ title }) => title),
+    titleOfEntry(session, entry),
+    ...(inner === undefined ? [] : [inner.title]),
+  ];
+}
+
+/** The pages, and the notes of cards, that mention a document. It scans all of them. */
+export function linkingTexts(session: LinkSession, target: DocumentId) {
+  const address = `peerloom:${target}`;
+  return entriesOf(session).flatMap(entry => {
+    const { documentId, kind } = entry;
+    const found = (textId: DocumentId, card?: { key: string; title: string }) => ({
+      textId,
+      shown: titleOfEntry(session, entry) + (card === undefined ? '' : `: ${card.title}`),
+      href: documentHref(session.spaceId, documentId, card?.key),
+    });
+    if (kind === 'page')
+      return session.pageOf(documentId).text().includes(address) ? [found(documentId)] : [];
+    if (kind !== 'board') return [];
+    return cardsIn(session, documentId).flatMap(card => {
+      const note = card.note();
+      return note?.read().includes(address) === true ? [found(note.id, card)] : [];
+    });
+  });
+}
+
+export const linkedFrom = (session: LinkSession, documentId: DocumentId) =>
+  linkingTexts(session, documentId).filter(({ textId }) => textId !== documentId);
+
+/** For an export, whose readers know no former slugs. `own`: the document that has this Markdown. */
+export const withCurrentSlugs = (session: LinkSession, own: DocumentId, markdown: string): string =>
+  markdown.replace(
+    /\]\((peerloom:([0-9a-f]{32}))?#([^()\s]+)\)/g,
+    (all, ...groups: (string | undefined)[]) => {
+      const [address = '', id = own, part = ''] = groups;
+      const slug = headingOf(session, id as DocumentId, part)?.slug;
+      return slug === undefined || slug === decoded(part) ? all : `](${address}#${slug})`;
+    },
+  );

@@ -1,0 +1,4 @@
+import { unsafeCSS } from 'lit';
+import text from '../../ui/technical.css?inline';
+
+export const technicalStyles = unsafeCSS(text);

@@ -1,12 +1,11 @@
 /** Keeps the links to a page right while this person rewords its title or a heading. */
-import { syntaxTree } from '@codemirror/language';
 import { Transaction, type Extension } from '@codemirror/state';
 import { ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import type { DocumentId } from '../../base/ids.ts';
 import { pagePosition } from '../../space/codemirror/held-changes.ts';
 import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
 import { headingsOf } from '../../workspace/text/headings.ts';
-import { extentOf } from '../editor/markup/complete-edit.ts';
+import { extentOf, nodeAround } from '../editor/markup/complete-edit.ts';
 import { relabel, titleChanged } from './relabel.ts';
 import { entriesOf, headingOf, headingsIn, recordSlug, type LinkSession } from './targets.ts';
 
@@ -38,7 +37,7 @@ class Rewording {
     const open = this.#open;
     if (open === undefined) return;
     const line = state.doc.lineAt(open.at);
-    this.#pagePosition = pagePosition(state, line.to) ?? line.to;
+    this.#pagePosition = pagePosition(state, line.to);
     const { head } = state.selection.main;
     if (head < line.from || head > line.to || focusChanged) this.#finish();
   }
@@ -63,12 +62,7 @@ class Rewording {
     }
     if (this.#open && startState.doc.lineAt(this.#open.at).from === line.from) return;
     this.#finish();
-    let isHeading = false;
-    syntaxTree(startState).iterate({
-      from: line.from,
-      to: line.to,
-      enter: ({ name }) => void (isHeading ||= name.includes('Heading')),
-    });
+    const isHeading = nodeAround(startState, line.to, /Heading/) !== undefined;
     const former = isHeading
       ? headingsOf(startState.sliceDoc(0, Math.min(startState.doc.length, line.to + 200))).find(
           one => line.from <= one.from && one.from <= line.to,

@@ -22,8 +22,13 @@ test.for([
   ['\\$x$ `$y$`', 0],
   ['$5 for $x$', 1],
 ] as const)('%j has %i formulas, and none once it is escaped', ([text, count]) => {
-  const countIn = (markdown: string): number =>
-    markdownParser.parse(markdown).toString().split('Formula').length - 1;
+  const countIn = (markdown: string): number => {
+    let found = 0;
+    markdownParser
+      .parse(markdown)
+      .iterate({ enter: ({ name }) => void (found += Number(name === 'Formula')) });
+    return found;
+  };
   expect(countIn(text)).toBe(count);
   expect(countIn(escapeInline(text))).toBe(0);
   if (!text.includes('\n')) expect(shownText(escapeInline(text)).text).toBe(text);

@@ -74,6 +74,9 @@ else {
   );
   test('no word is lost or invented with a new item after a line break that an undone move carries away', () =>
     expectSeeds([779]));
+  test('no word is lost or invented in code, formulas and callouts', { tags: 'rest' }, async () => {
+    for (const one of fc.sample(new Stories('technical'), { seed: 1, numRuns: 4 })) await expectStory(one);
+  });
   test('random co-editing loses and invents no word for 40 more seeds', { tags: 'slow' }, () =>
     expectSeeds(range(4, 40)),
   );

@@ -64,8 +64,9 @@ const IMPORTS = {
 };
 
 /** The folders of src/app. Each may import only those before it, and later ones lazily through chunks.ts. */
-const APP_ORDER = `session people status images attachments documents comments news search tables editor merge
-  page clipboard history changes export settings import network guests sharing access vault mailbox safety push
+const APP_ORDER =
+  `session links people status images attachments documents comments news search tables technical
+  editor merge page clipboard history changes export settings import network guests sharing access vault mailbox safety push
   offline runtime shell`.split(/\s+/);
 
 /** Who may import which packages. A library with I/O or native code stays behind its adapter. */
@@ -88,7 +89,7 @@ const PACKAGES = {
   '(lit|lit-html|lit-element|@lit|@lit-labs|@fontsource-variable)': 'ui recording/diagram guests/page app lab/page playground',
   '(intl-messageformat|@formatjs)': 'ui',
   'qr': 'ui app /signaling-server',
-  '(temporal-polyfill|ical.js|chrono-node|windows-iana|tinykeys|dompurify|yaml)': 'app',
+  '(temporal-polyfill|ical.js|chrono-node|windows-iana|tinykeys|dompurify|yaml|temml)': 'app',
   'minisearch': 'app lab',
   '(micromark[-a-z]*|[hm]d?ast-util-[-a-z]+|chardet|mammoth|numfmt|modern-tar|@rgrove|@zip.js)': 'app',
   '(selfsigned|@nats-io)': '/signaling-server',

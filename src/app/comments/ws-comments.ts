@@ -34,7 +34,8 @@ import { panelStyles } from '../../ui/panel.styles.ts';
 import { whenOf } from '../../ui/format.ts';
 import { keyNames } from '../../ui/keys.ts';
 import { commentText } from '../links/comment-text.ts';
-import { beginEditing, editForm, isEdited } from './edit-form.ts';
+import { beginEditing, editForm, isEdited } from '../people/comment-edit-form.ts';
+import { editStrings } from '../people/comment-edit-strings.ts';
 import { strings } from './strings.ts';
 import { styles } from './ws-comments.styles.ts';
 import { contextOf, positionOfThread } from './thread-position.ts';
@@ -227,8 +228,8 @@ export class WsComments extends LitElement {
                 type="button"
                 class="away"
                 ?hidden=${comment.isCopied}
-                title=${strings.edit}
-                aria-label=${strings.editYours}
+                title=${editStrings.edit}
+                aria-label=${editStrings.editYours}
                 @click=${() => void beginEditing(this, key, comment.text)}
               >
                 ${icons.rename}</button

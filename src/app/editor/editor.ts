@@ -29,7 +29,12 @@ import { markdownIn } from './transfer/copy.ts';
 import './ws-note.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
 import { nameOf } from '../../ui/names.ts';
-import type { ScrollPlace } from '../shell/places.ts';
+
+/** A position in a page's text, and how far below the top of the window its block begins. */
+export interface ScrollPlace {
+  readonly at: number;
+  readonly belowPx: number;
+}
 
 export interface PageEditor {
   /** For code in separate chunks. It is replaced if the look becomes plainer. */

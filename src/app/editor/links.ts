@@ -4,7 +4,7 @@
  */
 import { syntaxTree } from '@codemirror/language';
 import { Facet, type EditorState } from '@codemirror/state';
-import { ViewPlugin, type Command } from '@codemirror/view';
+import { ViewPlugin, type Command, type EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { hrefOfAddress, isAppHref, type HrefOf } from '../links/address.ts';
 import { definitionsOf, targetOf } from '../../workspace/text/syntax/link-targets.ts';
@@ -32,17 +32,22 @@ export function hrefAround(state: EditorState, at: number): string | undefined {
   return address === undefined ? undefined : hrefOfAddress(address, state.facet(hrefOfTargets));
 }
 
-function open(href: string | undefined): boolean {
+function open({ dom }: EditorView, href: string | undefined): boolean {
   if (href === undefined) return false;
-  if (isAppHref(href)) location.assign(href);
-  else window.open(href, '_blank', 'noopener,noreferrer');
+  if (isAppHref(href)) {
+    // The frame sees it like a click on any other link, also if the address stays the same.
+    const link = dom.appendChild(Object.assign(document.createElement('a'), { href }));
+    link.click();
+    link.remove();
+  } else window.open(href, '_blank', 'noopener,noreferrer');
   return true;
 }
 
 /** Follows the link at the caret. */
-const follow: Command = ({ state }) => {
+const follow: Command = view => {
+  const { state } = view;
   const { head } = state.selection.main;
-  return open(hrefAround(state, head) ?? hrefAround(state, Math.max(0, head - 1)));
+  return open(view, hrefAround(state, head) ?? hrefAround(state, Math.max(0, head - 1)));
 };
 
 /** These come after the keys of tasks: on a line with a box, the same keys tick the box. */
@@ -57,7 +62,7 @@ export const links = ViewPlugin.define(view => {
     event.preventDefault();
     event.stopPropagation();
     if (event.type === 'click')
-      open(link.getAttribute('href') ?? hrefAround(view.state, view.posAtDOM(link)));
+      open(view, link.getAttribute('href') ?? hrefAround(view.state, view.posAtDOM(link)));
   };
   for (const type of ['mousedown', 'click'] as const) view.scrollDOM.addEventListener(type, press, true);
   return {};

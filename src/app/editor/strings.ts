@@ -35,7 +35,6 @@ export const labels = {
   textStyle: t('editor.action.textStyle', 'Text style'),
   row: t('editor.action.row', 'Row'),
   column: t('editor.action.column', 'Column'),
-  editLink: t('editor.action.editLink', 'Edit link'),
   undo: t('editor.action.undo', 'Undo'),
   redo: t('editor.action.redo', 'Redo'),
   outdent: t('editor.action.outdent', 'Outdent'),

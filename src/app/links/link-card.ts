@@ -4,7 +4,6 @@
  */
 import { css, html, nothing, render } from 'lit';
 import { base } from '../../ui/base.styles.ts';
-import { labels } from '../editor/strings.ts';
 import { isAppHref } from './address.ts';
 import { copyText } from './copy.ts';
 import { linkStrings } from './strings.ts';
@@ -150,7 +149,7 @@ export class LinkCard {
           </div>`
         : html`<div role="group" aria-label=${linkStrings.link}>
             <span dir="auto">${this.#nameOf(href)}</span>
-            ${edit ? html`<button type="button" aria-label=${labels.editLink} @click=${act(edit)}>${linkStrings.edit}</button>` : nothing}
+            ${edit ? html`<button type="button" aria-label=${linkStrings.editLink} @click=${act(edit)}>${linkStrings.edit}</button>` : nothing}
             <button type="button" @click=${copy}>${linkStrings.copy}</button>
           </div>`,
       this.#root,

@@ -4,11 +4,10 @@
  */
 import type { DocumentId } from '../../base/ids.ts';
 import { escapeInline } from '../../space/pages/escape.ts';
-import { kinds } from '../documents/by-kind.ts';
+import { titleOf } from '../../workspace/model/titles.ts';
 import { slugOf } from '../../workspace/text/headings.ts';
 import { shownInline } from '../../workspace/text/shown-text.ts';
-import { targetOf } from '../../workspace/text/syntax/link-targets.ts';
-import { markdownParser } from '../../workspace/text/syntax/parser.ts';
+import { inlineLinksIn } from '../../workspace/text/inline-links.ts';
 import { addressOfTarget, parseAddress } from './address.ts';
 import { linkingTexts, type LinkSession } from './targets.ts';
 
@@ -27,23 +26,18 @@ export function relabel(session: LinkSession, { documentId, isTarget, key, befor
   for (const textId of new Set([documentId, ...linkingTexts(session, documentId).map(one => one.textId)])) {
     const page = session.pageOf(textId);
     const text = page.text();
-    const slice = (from: number, to: number): string => text.slice(from, to);
-    const edits: [from: number, to: number, insert: string][] = [];
-    if (!text.includes('](')) continue;
-    markdownParser.parse(text).iterate({
-      enter({ name, node }) {
-        if (name !== 'Link') return;
-        const target = parseAddress(targetOf(node, slice, () => undefined) ?? '');
-        const [open, close] = node.getChildren('LinkMark');
-        if (!target || !open || !close || (target.documentId ?? textId) !== documentId) return;
-        const isByTitle = key !== undefined && target.part === slugOf(before);
-        if (!isByTitle && !isTarget(target.part)) return;
-        if (shownInline(slice(open.to, close.from)).text === before)
-          edits.push([open.to, close.from, escapeInline(after)]);
-        if (isByTitle) edits.push([close.to, node.to, `(${addressOfTarget({ documentId, part: key })})`]);
-      },
-    });
-    for (const edit of edits.reverse()) page.replace(...edit);
+    // From the end, so that no edit moves the next.
+    for (const { label, address, to } of inlineLinksIn(text).reverse()) {
+      const target = parseAddress(address);
+      if (target === undefined || (target.documentId ?? textId) !== documentId) continue;
+      const isByTitle = key !== undefined && target.part === slugOf(before);
+      if (isByTitle) page.replace(label.to, to, `](${addressOfTarget({ documentId, part: key })})`);
+      if (
+        (isByTitle || isTarget(target.part)) &&
+        shownInline(text.slice(label.from, label.to)).text === before
+      )
+        page.replace(label.from, label.to, escapeInline(after));
+    }
   }
 }
 
@@ -62,7 +56,7 @@ export function titleChanged(
   const id = `${documentId}#${key ?? ''}`;
   const { before = previous, timer } = pending.get(id) ?? {};
   clearTimeout(timer);
-  const isBlank = (title: string): boolean => title === '' || title === kinds.page.storedUntitled;
+  const isBlank = (title: string): boolean => title === '' || title === titleOf([]);
   const settle = (): void => {
     // The old title is deleted, and the new one is still to come.
     if (isBlank(after)) return;

@@ -4,6 +4,8 @@ import { t } from '../../ui/messages.ts';
 export const linkStrings = {
   link: t('links.link', 'Link'),
   edit: t('links.edit', 'Edit'),
+  editLink: t('editor.action.editLink', 'Edit link'),
+  untitled: t('links.untitled', 'Untitled'),
   copy: t('links.copy', 'Copy'),
   copyLink: t('links.copyLink', 'Copy link'),
   copied: t('links.copied', 'Copied.'),

@@ -7,9 +7,8 @@ import { foldersAbove } from '../../workspace/model/folder-path.ts';
 import { Note } from '../../workspace/model/notes.ts';
 import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
 import { headingLike, headingsOf, slugOf, type Heading } from '../../workspace/text/headings.ts';
-import { anchorFrom, anchorValue } from '../comments/comments.ts';
-import { untitledOf } from '../documents/by-kind.ts';
-import { decoded } from '../documents/file-names.ts';
+import { anchorFrom, anchorValue } from '../session/stored-anchor.ts';
+import { linkStrings } from './strings.ts';
 import { documentHref, parseRoute } from '../session/route.ts';
 import type { ContentSession } from '../session/space-session.ts';
 
@@ -21,7 +20,14 @@ type Entry = ReturnType<typeof entriesOf>[number];
 
 export const titleOfEntry = (session: LinkSession, { documentId, kind, title }: Entry): string =>
   title ||
-  (kind === 'page' ? titleOf(session.pageOf(documentId).start(titleUnits).split('\n')) : untitledOf(kind));
+  (kind === 'page'
+    ? titleOf(session.pageOf(documentId).start(titleUnits).split('\n'))
+    : linkStrings.untitled);
+
+/** A `%` that begins no escape stays as it is. */
+function decoded(part: string): string {
+  return new URLSearchParams(`part=${part.replace(/[+&]/g, encodeURIComponent)}`).get('part') ?? part;
+}
 
 const parsed = new WeakMap<object, { readonly text: string; readonly headings: readonly Heading[] }>();
 

@@ -17,9 +17,9 @@ import type { PageEditor } from '../editor/editor.ts';
 import { PageNotes, type PageNotesOptions } from './page-notes.ts';
 import { styleKeys } from '../editor/style-keys.ts';
 import { linkChoices } from '../links/choices.ts';
-import { editorCard } from '../links/editor-card.ts';
-import { rewording } from '../links/rewording.ts';
-import { codeBlocks } from '../technical/code-blocks.ts';
+import { editorCard } from '../editor/link-cards.ts';
+import { rewording } from '../editor/rewording.ts';
+import { codeBlocks } from '../editor/code-blocks.ts';
 import './ws-contents.ts';
 
 /** The features that a page and a card's note both have. A note has no `documentId`. */

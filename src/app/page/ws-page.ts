@@ -14,7 +14,7 @@ import { afterOpening, load, preload, whenLoaded } from '../chunks.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import type { EditorView } from '@codemirror/view';
-import type { PageEditor } from '../editor/editor.ts';
+import type { PageEditor, ScrollPlace } from '../editor/editor.ts';
 import type { ImageStore } from '../images/image-store.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
 import type { PageNotes } from './page-notes.ts';
@@ -26,7 +26,6 @@ import { pageStrings } from './strings.ts';
 import { holdTyping } from '../../ui/hold-typing.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { hrefIn } from '../session/route.ts';
-import type { ScrollPlace } from '../shell/places.ts';
 import type { WsContents } from './ws-contents.ts';
 
 /** The spaces in which *Read* is on. It stays on from page to page, also with a board in between. */

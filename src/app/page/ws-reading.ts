@@ -32,7 +32,7 @@ import { linkStrings } from '../links/strings.ts';
 import { headingsIn, linkedFrom } from '../links/targets.ts';
 import { documentHref, hrefIn } from '../session/route.ts';
 import type { ContentSession } from '../session/space-session.ts';
-import type { ScrollPlace } from '../shell/places.ts';
+import type { ScrollPlace } from '../editor/editor.ts';
 import { finishBlocks } from '../technical/finish.ts';
 import { technicalStyles } from '../technical/styles.ts';
 import './ws-contents.ts';

@@ -5,7 +5,7 @@ import type { ContentSession } from '../session/space-session.ts';
 import { peopleToMention, type MentionChoice } from './mention-choices.ts';
 import { frameStrings } from '../session/frame-strings.ts';
 import { linkChoices } from '../links/choices.ts';
-import { contentStrings } from '../editor/content-strings.ts';
+import { linkStrings } from '../links/strings.ts';
 
 type Choice = MentionChoice & { readonly run?: () => void };
 
@@ -134,7 +134,7 @@ export class WsMentions extends LitElement {
     // The field cannot point into this shadow root, so the choice is announced.
     return html`<ul
         role="listbox"
-        aria-label=${this.#isLink ? contentStrings.linkToDocument : frameStrings.peopleHere}
+        aria-label=${this.#isLink ? linkStrings.link : frameStrings.peopleHere}
         @mousedown=${(event: Event) => event.preventDefault()}
       >
         ${this.choices.map((choice, at) => html`<li role="option" aria-selected=${at === this.chosen} @mouseup=${() => this.#accept(choice)}>${choice.label} <span>${choice.hint}</span></li>`)}

@@ -14,7 +14,8 @@ import { tell } from '../../ui/tell.ts';
 import { holdTyping } from '../../ui/hold-typing.ts';
 import { load } from '../chunks.ts';
 import { parseRoute } from '../session/route.ts';
-import { Places, type ScrollPlace } from './places.ts';
+import type { ScrollPlace } from '../editor/editor.ts';
+import { Places } from './places.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -51,6 +52,12 @@ export class NavigationController {
       this.#arrival = this.#places.move(space.page?.place) ?? this.#arrival;
       space.requestUpdate();
     };
+    // A link to the current address adds no entry to the history.
+    space.addEventListener('click', event => {
+      if (!event.composedPath().some(one => (one as HTMLAnchorElement).href === location.href)) return;
+      this.#arrival = {};
+      space.requestUpdate();
+    });
     space.addController({
       hostConnected: () => addEventListener('popstate', moved),
       hostDisconnected: () => removeEventListener('popstate', moved),

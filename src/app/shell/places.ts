@@ -1,10 +1,5 @@
 /** Remembers where each entry of the browser's history was left, so that Back and Forward return there. */
-
-/** A position in a page's text, and how far below the top of the window its block begins. */
-export interface ScrollPlace {
-  readonly at: number;
-  readonly belowPx: number;
-}
+import type { ScrollPlace } from '../editor/editor.ts';
 
 const visitOf = (): number | undefined => (history.state as { visit?: number } | null)?.visit;
 

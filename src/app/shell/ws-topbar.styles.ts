@@ -57,6 +57,7 @@ export const styles = css`
   /* Never cut off with a long name. */
   .titled .space + :is(h1, .space)::before {
     content: '/';
+    content: '/' / '';
     padding-inline-end: 8px;
     color: var(--ink-3);
     font-weight: 400;

@@ -6,8 +6,8 @@ import type { OpId } from '../../../crdt/context.ts';
 import { askFor } from '../../../ui/ask.ts';
 import { draftField, submitDraft } from '../../../ui/field.ts';
 import { commentText } from '../../links/comment-text.ts';
-import { beginEditing, editForm, isEdited } from '../../comments/edit-form.ts';
-import { strings as commentStrings } from '../../comments/strings.ts';
+import { beginEditing, editForm, isEdited } from '../../people/comment-edit-form.ts';
+import { editStrings } from '../../people/comment-edit-strings.ts';
 import { keyOf } from '../../../base/values.ts';
 import { whenOf } from '../../../ui/format.ts';
 import { selfOf } from '../../people/directory.ts';
@@ -60,10 +60,10 @@ export function commentsOf(
               <button
                 type="button"
                 ?hidden=${isReader || !editing.session.writerOf(comment.id.replicaId).self || !isSamePerson(comment.by, self, directory)}
-                aria-label=${commentStrings.editYours}
+                aria-label=${editStrings.editYours}
                 @click=${() => void beginEditing(host, draftId(comment.id), comment.text)}
               >
-                ${commentStrings.edit}
+                ${editStrings.edit}
               </button>
               <button
                 type="button"

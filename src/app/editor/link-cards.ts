@@ -3,10 +3,10 @@ import type { Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView } from '@codemirror/view';
 import type { DocumentId } from '../../base/ids.ts';
 import { pagePosition } from '../../space/codemirror/held-changes.ts';
-import { askForLink } from '../editor/link-form.ts';
-import { hrefAround, hrefOfTargets, linkSelector } from '../editor/links.ts';
-import { LinkCard, type Subject } from './link-card.ts';
-import { headingsIn, type LinkSession } from './targets.ts';
+import { askForLink } from './link-form.ts';
+import { hrefAround, hrefOfTargets, linkSelector } from './links.ts';
+import { LinkCard, type Subject } from '../links/link-card.ts';
+import { headingsIn, type LinkSession } from '../links/targets.ts';
 
 function linkOf(view: EditorView, element: Element): Subject | undefined {
   const link = element.closest(linkSelector);

@@ -11,15 +11,15 @@ import {
 } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { widgetMoved } from '../../space/codemirror/remote-cursors.ts';
-import { composed } from '../editor/markup/composed.ts';
-import { nodeAround } from '../editor/markup/complete-edit.ts';
-import { side } from '../editor/theme.ts';
+import { composed } from './markup/composed.ts';
+import { nodeAround } from './markup/complete-edit.ts';
+import { side } from './theme.ts';
 import { copyText } from '../links/copy.ts';
 import { linkStrings } from '../links/strings.ts';
-import { codeOf } from '../page/page-elements.ts';
-import { loadLanguage, tokensOf, type Token } from './highlight.ts';
-import { languageName } from './languages.ts';
-import { technicalStyles } from './styles.ts';
+import { codeOf } from './preview/code-text.ts';
+import { loadLanguage, tokensOf, type Token } from '../technical/highlight.ts';
+import { languageName } from '../technical/languages.ts';
+import { technicalStyles } from '../technical/styles.ts';
 
 class Head extends WidgetType {
   readonly #name: string;

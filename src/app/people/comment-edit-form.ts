@@ -3,9 +3,9 @@ import { html, type TemplateResult } from 'lit';
 import { draftOf, storeDraft } from '../../ui/drafts.ts';
 import { draftField, submitDraft } from '../../ui/field.ts';
 import type { ContentSession } from '../session/space-session.ts';
-import { commentLengthMax } from './comments.ts';
-import { strings } from './strings.ts';
-import '../people/ws-mentions.ts';
+import { cardCommentLengthMax } from '../../workspace/model/card-comments.ts';
+import { editStrings } from './comment-edit-strings.ts';
+import './ws-mentions.ts';
 
 /** By host: the key of the comment that is being edited in it. */
 const edited = new WeakMap<object, string>();
@@ -52,11 +52,11 @@ export function editForm(
     close();
   };
   return html`<form class="editing" @submit=${submit} @keydown=${keyDown}>
-    ${draftField(key, { label: strings.edited, lengthMax: commentLengthMax, isMultiline: true })}
+    ${draftField(key, { label: editStrings.edited, lengthMax: cardCommentLengthMax, isMultiline: true })}
     <ws-mentions .session=${session}></ws-mentions>
     <div class="actions">
-      <button type="submit" class="button primary">${strings.save}</button>
-      <button type="button" class="button quiet" @click=${close}>${strings.cancel}</button>
+      <button type="submit" class="button primary">${editStrings.save}</button>
+      <button type="button" class="button quiet" @click=${close}>${editStrings.cancel}</button>
     </div>
   </form>`;
 }

@@ -5,9 +5,9 @@ import type { DocumentId } from '../../base/ids.ts';
 import { pagePosition } from '../../space/codemirror/held-changes.ts';
 import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
 import { headingsOf } from '../../workspace/text/headings.ts';
-import { extentOf, nodeAround } from '../editor/markup/complete-edit.ts';
-import { relabel, titleChanged } from './relabel.ts';
-import { entriesOf, headingOf, headingsIn, recordSlug, type LinkSession } from './targets.ts';
+import { extentOf, nodeAround } from './markup/complete-edit.ts';
+import { relabel, titleChanged } from '../links/relabel.ts';
+import { entriesOf, headingOf, headingsIn, recordSlug, type LinkSession } from '../links/targets.ts';
 
 /** A heading that is being edited. */
 interface Reworded {

@@ -134,8 +134,10 @@ test('two brackets link pages, cards and comments, and labels follow a renaming'
 
 test('code, formulas, callouts and SVG are finished in the editor, for reading and in HTML @rest', async ({
   context,
-  server,
+  startServer,
+  folder,
 }) => {
+  const server = await startServer(['--mailboxes', folder]);
   const asked: string[] = [];
   context.on('request', request => asked.push(new URL(request.url()).pathname));
   const ana = await imported(context, server.url);
@@ -162,6 +164,7 @@ test('code, formulas, callouts and SVG are finished in the editor, for reading a
   await isFinished(page.getByRole('article'));
 
   await button(page, 'Share').click();
+  await page.getByRole('radio', { name: 'This page' }).check();
   await button(page, 'Copy guest link').click();
   const guest = await context.newPage();
   await guest.goto(await page.getByRole('textbox', { name: 'Guest link' }).inputValue());

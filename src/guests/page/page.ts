@@ -56,6 +56,8 @@ function nodeOf(node: PageNode): Node | string {
   if (tag === 'table') element.tabIndex = 0;
   if (blocks.test(tag)) element.dir = 'auto';
   element.append(...children.map(nodeOf));
+  // So does a block of code.
+  if (detail === 'code-block') element.querySelector('code')?.setAttribute('tabindex', '0');
   return element;
 }
 

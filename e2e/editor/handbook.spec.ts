@@ -135,9 +135,8 @@ test('two brackets link pages, cards and comments, and labels follow a renaming'
 test('code, formulas, callouts and SVG are finished in the editor, for reading and in HTML @rest', async ({
   context,
   startServer,
-  folder,
-}) => {
-  const server = await startServer(['--mailboxes', folder]);
+}, testInfo) => {
+  const server = await startServer(['--mailboxes', testInfo.outputPath('mailboxes')]);
   const asked: string[] = [];
   context.on('request', request => asked.push(new URL(request.url()).pathname));
   const ana = await imported(context, server.url);
@@ -166,6 +165,7 @@ test('code, formulas, callouts and SVG are finished in the editor, for reading a
   await button(page, 'Share').click();
   await page.getByRole('radio', { name: 'This page' }).check();
   await button(page, 'Copy guest link').click();
+  await expect(page.getByRole('dialog')).toContainText('Guests see the latest version');
   const guest = await context.newPage();
   await guest.goto(await page.getByRole('textbox', { name: 'Guest link' }).inputValue());
   await isFinished(guest.getByRole('article'));

@@ -65,7 +65,12 @@ export class FileNames {
     const found = ['', '.md', '/readme.md', '/index.md'].map(end =>
       this.#paths.get(cleanPath(beside + end).toLowerCase()),
     );
-    return found.find(path => path !== undefined) ?? this.named(file, from) ?? this.#withoutFolders(file) ?? this.#firstPageIn(beside);
+    return (
+      found.find(path => path !== undefined) ??
+      this.named(file, from) ??
+      this.#withoutFolders(file) ??
+      this.#firstPageIn(beside)
+    );
   }
 
   /** A link cannot lead to a folder here, so it leads to the page that the folder begins with. */

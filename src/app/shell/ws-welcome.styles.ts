@@ -4,7 +4,9 @@ export const styles = css`
   /* Over the page, which gets every click that is not for a button. */
   :host {
     position: absolute;
-    inset: 104px 0 auto;
+    /* It ends above the toolbar of a touch screen. */
+    inset: 104px 0 56px;
+    overflow: clip;
     pointer-events: none;
   }
   section {

@@ -5,7 +5,7 @@ import { boardTree } from '../../workspace/model/board.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { foldersAbove } from '../../workspace/model/folder-path.ts';
 import { Note } from '../../workspace/model/notes.ts';
-import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
+import { titleOfPage } from '../../workspace/model/titles.ts';
 import { headingLike, headingsOf, slugOf, type Heading } from '../../workspace/text/headings.ts';
 import { anchorFrom, anchorValue } from '../session/stored-anchor.ts';
 import { linkStrings } from './strings.ts';
@@ -19,10 +19,7 @@ export const entriesOf = ({ catalogue, firstPage }: LinkSession) =>
 type Entry = ReturnType<typeof entriesOf>[number];
 
 export const titleOfEntry = (session: LinkSession, { documentId, kind, title }: Entry): string =>
-  title ||
-  (kind === 'page'
-    ? titleOf(session.pageOf(documentId).start(titleUnits).split('\n'))
-    : linkStrings.untitled);
+  title || (kind === 'page' ? titleOfPage(session.pageOf(documentId)) : linkStrings.untitled);
 
 /** A `%` that begins no escape stays as it is. */
 function decoded(part: string): string {

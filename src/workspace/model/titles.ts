@@ -64,7 +64,7 @@ const nameIn = (text: string): string | undefined =>
 const shortened = (title: string): string => shorten(title, 80);
 
 /** How far into a page to look for its title, in UTF-16 units. */
-const titleUnits = 400;
+export const titleUnits = 400;
 /** Front matter is no part of that, up to this length. */
 const frontMatterUnitsMax = 64 * 1024;
 

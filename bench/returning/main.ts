@@ -82,6 +82,9 @@ async function measure({ subject, spaces, size, webRtc }: (typeof cases)[number]
     add('bytes', 'carried', 'bytes');
     add('processorMs', 'processor time', 'ms');
     add('heldUp', heldUp, 'count');
+    await wait(firstAllowance.forMs);
+    const later = (await readServer(port, server.pid)).bytes - after.bytes;
+    samples.add({ subject, library, measure: 'carried in the next 3 s', unit: 'bytes' }, later);
   } finally {
     await Promise.all(members.map(({ runtime }) => runtime.close()));
     await server.close();

@@ -30,7 +30,8 @@ const type = (page: Page, keys: number): Promise<void> =>
     const text = globalThis.peerloom?.session.page;
     for (let word = 0; text !== undefined && word < keys / 5; word++) {
       const at = text.text().lastIndexOf(' ', (word * 7919) % text.text().length) + 1;
-      for (const [offset, key] of [...'word '].entries()) text.replace(at + offset, at + offset, key);
+      for (const [offset, key] of ['w', 'o', 'r', 'd', ' '].entries())
+        text.replace(at + offset, at + offset, key);
       await new Promise(resolve => setTimeout(resolve, 0));
     }
   }, keys);

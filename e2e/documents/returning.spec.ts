@@ -93,18 +93,9 @@ test('a reload while apart keeps the summary, which names a deleted page; what i
   await expect(news.getByRole('listitem').filter({ hasText: 'Old rota' })).toContainText('Deleted by Ana');
   await bo.page.evaluate(axeSource);
   expect(await faultsOf(bo.page, 'What’s new')).toEqual([]);
-  if (process.env.SHOTS) await bo.page.screenshot({ path: '/tmp/lead/news.png' });
   await news.getByRole('button', { name: 'Restore' }).click();
   await expect(ana.page.getByRole('link', { name: 'Old rota' })).toBeVisible();
   await bo.page.keyboard.press('Escape');
-  if (process.env.SHOTS) {
-    await bo.page.screenshot({ path: '/tmp/lead/page.png' });
-    await bo.page.emulateMedia({ colorScheme: 'dark' });
-    await bo.page.setViewportSize({ width: 390, height: 760 });
-    await bo.page.waitForTimeout(1500);
-    await bo.page.screenshot({ path: '/tmp/lead/phone.png' });
-    await bo.page.setViewportSize({ width: 1280, height: 720 });
-  }
 
   await replace(ana, 'readings', 'data');
   await expect(bo.editor).toContainText('days of data');

@@ -85,6 +85,7 @@ export class News {
   readonly #key: string;
   readonly #subscribers = new Listeners<[fresh: readonly NewsEntry[]]>();
   #state: Stored;
+  #changed: { readonly list: readonly string[]; readonly keys: ReadonlySet<string> } | undefined;
   #json = '';
   #shown: DocumentId | undefined;
   /** As it was when the page last reported it, so also while what came before a change is scanned. */
@@ -117,7 +118,10 @@ export class News {
     return name !== '' && !isNumberedName(name);
   }
   isChanged(documentId: DocumentId): boolean {
-    return this.#state.changed.includes(noteIdPrefix(documentId));
+    const { changed } = this.#state;
+    // The sidebar asks for each of its documents.
+    if (this.#changed?.list !== changed) this.#changed = { list: changed, keys: new Set(changed) };
+    return this.#changed.keys.has(noteIdPrefix(documentId));
   }
   get shown(): DocumentId | undefined {
     return this.#shown;

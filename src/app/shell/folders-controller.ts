@@ -22,6 +22,7 @@ import {
 } from '../../workspace/model/folders.ts';
 import type { DocumentsSession, SpaceSession } from '../session/space-session.ts';
 import type { folderDialogs } from './folder-dialogs.ts';
+import { badge } from '../news/news-controller.ts';
 import { strings } from './strings.ts';
 import { listedFiles, fileListOf, moveFile } from '../attachments/listed-files.ts';
 import { tell } from '../../ui/tell.ts';
@@ -171,7 +172,8 @@ export class FoldersController {
   }
 
   /** What is inside the folder's `li`. */
-  render(row: RailRow, folder: Folder): TemplateResult | typeof nothing {
+  /** `hasUnseen`: something below it has changed since it was last seen. */
+  render(row: RailRow, folder: Folder, hasUnseen: boolean): TemplateResult | typeof nothing {
     const session = this.#following.target;
     if (session === undefined) return nothing;
     const { catalogue, isReader } = session;
@@ -214,6 +216,7 @@ export class FoldersController {
         title=${title}
         draggable=${isReader ? 'false' : 'true'}
         aria-expanded=${isOpen ? 'true' : 'false'}
+        aria-description=${hasUnseen ? strings.rail.unseen(0) : nothing}
         @click=${() => this.#setOpen([folder], !isOpen)}
         @keydown=${({ key: pressed }: KeyboardEvent) => {
           if (pressed === 'F2' && !isReader) void this.#rename(key);
@@ -229,6 +232,7 @@ export class FoldersController {
           <path d=${isOpen ? 'm6 9 6 6 6-6' : 'm9 6 6 6-6 6'} />
         </svg>
         <span class="title">${title}</span>
+        ${hasUnseen && !isOpen ? badge(0) : nothing}
       </button>
       <ws-menu ?hidden=${isReader} label=${strings.rail.more(title)} .items=${items}>${icons.more}</ws-menu>`;
   }

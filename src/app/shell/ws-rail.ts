@@ -13,6 +13,7 @@ import { storedTitleOf, kinds, contentOf, iconOf } from '../documents/by-kind.ts
 import { icons } from '../../ui/all-icons.ts';
 import { homeHref, settingsHref } from '../session/route.ts';
 import { EntranceController } from '../import/entrance.ts';
+import { foldersAbove } from '../../workspace/model/folder-path.ts';
 import { badge, badgeStyles, NewsController } from '../news/news-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
@@ -384,6 +385,7 @@ export class WsRail extends LitElement {
 
   /** Draws the visible rows, the shown document, and those that someone is busy with. */
   #items({ current, atHome, atSettings }: DocumentsView): unknown {
+    const withUnseen = this.#foldersWithUnseen();
     const rows = this.#shown;
     const busy = [current.documentId, this.reached, this.renaming, this.#dragged];
     const kept = rows.flatMap(({ document }, at) =>
@@ -416,7 +418,7 @@ export class WsRail extends LitElement {
             aria-posinset=${at + 1}
             aria-setsize=${rows.length}
           >
-            ${this.#folders.render(row, folder)}
+            ${this.#folders.render(row, folder, withUnseen.has(folder.key))}
           </li>`;
         const is = [
           shown === document.documentId,
@@ -428,6 +430,16 @@ export class WsRail extends LitElement {
         );
       },
     );
+  }
+
+  /** The keys of the folders below which something is unseen. */
+  #foldersWithUnseen(): Set<string> {
+    const catalogue = this.session?.catalogue.document;
+    const unseen = (this.view?.documents ?? []).filter(document => this.#newIn(document) !== undefined);
+    const folders = unseen.flatMap(({ documentId }) =>
+      catalogue ? foldersAbove(catalogue, documentId) : [],
+    );
+    return new Set(folders.map(({ key }) => key));
   }
 
   /** How many entries of What's new are in it; 0: it has only changed. Undefined: nothing is new. */

@@ -240,11 +240,12 @@ export default defineConfig({
             { name: 'raft-group', test: /\/src\/app\/runtime\/raft-group-services\.ts$/ },
           ],
         },
-        // The preloads go by this name: whichever chunk carries CodeMirror's view is the editor.
-        chunkFileNames: chunk =>
-          chunk.moduleIds.some(id => id.includes('/@codemirror/view/'))
-            ? 'assets/editor-[hash].js'
-            : 'assets/[name]-[hash].js',
+        // The preloads go by name: whichever chunk carries CodeMirror's view is the editor, and the colours of shell scripts are not the shell.
+        chunkFileNames: ({ moduleIds }) => {
+          const carries = (folder: string) => moduleIds.some(id => id.includes(folder));
+          if (carries('/@codemirror/view/')) return 'assets/editor-[hash].js';
+          return carries('/legacy-modes/') ? 'assets/mode-[name]-[hash].js' : 'assets/[name]-[hash].js';
+        },
       },
     },
   },

@@ -16,7 +16,7 @@ const journeys = { ...documents, ...people, ...device };
 const components: Record<keyof typeof journeys, string> = {
   writing:
     'comments contents export files files-item history mentions page palette panel past pill rail reading search shortcuts space tools topbar welcome',
-  planning: 'board card dates guest-bar menu month news poll question',
+  planning: 'board card card-history dates guest-bar menu month news poll question',
   datePoll: 'name-prompt',
   iPhone: 'keep-open notice',
   booking: 'bookings coming-up notify-switch',
@@ -26,6 +26,7 @@ const components: Record<keyof typeof journeys, string> = {
   access: 'locks new-lock old-link reader unshared',
   takeover: 'author lock-progress',
   deletedMeanwhile: 'review-list',
+  returning: 'unseen',
   lecture: 'hall wall',
   settings: 'doctor erase home language safety settings storage vault',
   secondDevice: 'qr',

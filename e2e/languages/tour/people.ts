@@ -1,4 +1,5 @@
 /** Journeys with other members: merging, access and a lecture. */
+import { expect } from '@playwright/test';
 import type { Journey, Tour } from './tour.ts';
 
 async function personMenu(tour: Tour, name: string): Promise<void> {
@@ -121,6 +122,36 @@ export const deletedMeanwhile: Journey = async ana => {
   await bo.look('deleted-meanwhile', bo.find('button', 'Review'));
   await bo.press('Review');
   await bo.look('review-list', bo.inside('ws-review-list'));
+};
+
+export const returning: Journey = async bo => {
+  const { page, own } = bo;
+  const rule = own('Immer zu zweit ans Wasser.');
+  await bo.write('# Messstelle\n\nDer Logger speichert 30 Tage.\n\n');
+  await page.keyboard.insertText(`${rule}\n\n${own('Aufbau im März.')}`);
+  const ana = await bo.member(await bo.shareLink(), 'Ana');
+  await expect(ana.editor).toContainText(rule);
+  await bo.add('Board', 'Name of the board', 'Aufgaben');
+  await bo.enter('Add a card to *', 'Kuchen');
+  await ana.page.evaluate(rule => {
+    const { page } = globalThis.peerloom!.session;
+    const at = page.text().indexOf(rule);
+    page.replace(at, at + rule.length + 2, '');
+    page.replace(page.text().indexOf('30'), page.text().indexOf('30') + 2, '90');
+  }, rule);
+  await page.getByRole('button', { name: own('Kuchen'), exact: true }).click();
+  await bo.dialog.locator('ws-card-history summary').click();
+  await bo.lookAndLeave('card-history', bo.dialog.locator('ws-card-history li').first());
+  await bo.rail();
+  await page
+    .locator('ws-news')
+    .getByRole('button', { name: bo.part('What’s new') })
+    .click();
+  await bo.look('whats-new', bo.dialog.locator('ins'));
+  await bo.dialog.getByRole('button', { name: new RegExp(own('Messstelle')) }).click();
+  await bo.look('unseen', page.locator('.cm-content del').first());
+  await bo.press('Next');
+  await bo.look('unseen-next');
 };
 
 export const lecture: Journey = async tour => {

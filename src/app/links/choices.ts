@@ -5,6 +5,7 @@ import { escapeInline } from '../../space/pages/escape.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { foldersAbove } from '../../workspace/model/folder-path.ts';
 import { moveInto } from '../../workspace/model/folders.ts';
+import { hasCards } from '../documents/by-kind.ts';
 import { addressOfTarget } from './address.ts';
 import { linkStrings } from './strings.ts';
 import { cardsIn, entriesOf, headingsIn, titleOfEntry, type LinkSession } from './targets.ts';
@@ -62,8 +63,7 @@ export function linkChoices(session: LinkSession, written: string, own?: Documen
     kind: entry.kind,
   }));
   const partsOf = ({ documentId, title }: Pick<Candidate, 'documentId' | 'title'>): Candidate[] => {
-    const isBoard = entries.find(one => one.documentId === documentId)?.kind === 'board';
-    const parts = isBoard
+    const parts = hasCards(entries.find(one => one.documentId === documentId)?.kind)
       ? cardsIn(session, documentId).map(card => ({ title: card.title, part: card.key }))
       : headingsIn(session, documentId).flatMap(one =>
           one.from === 0 ? [] : { title: one.title, part: one.slug },
@@ -77,7 +77,7 @@ export function linkChoices(session: LinkSession, written: string, own?: Documen
     isExact: fold(title) === fold(wanted),
   });
 
-  const nearby = typed === '' ? [] : documents.filter(one => one.kind === 'board' || one.documentId === own);
+  const nearby = typed === '' ? [] : documents.filter(one => hasCards(one.kind) || one.documentId === own);
   const found = matching([...documents, ...nearby.flatMap(partsOf)], typed).map(one => choiceOf(one, typed));
   // The `#` of "C# notes" begins no heading.
   const [, name, part] = /^(.*)#(.*)$/.exec(typed)?.map(one => one.trim()) ?? [];

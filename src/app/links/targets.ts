@@ -7,6 +7,7 @@ import { foldersAbove } from '../../workspace/model/folder-path.ts';
 import { Note } from '../../workspace/model/notes.ts';
 import { titleOfPage } from '../../workspace/model/titles.ts';
 import { headingLike, headingsOf, slugOf, type Heading } from '../../workspace/text/headings.ts';
+import { hasCards } from '../documents/by-kind.ts';
 import { anchorFrom, anchorValue } from '../session/stored-anchor.ts';
 import { linkStrings } from './strings.ts';
 import { documentHref, parseRoute } from '../session/route.ts';
@@ -89,7 +90,7 @@ export function pathOf(session: LinkSession, href: string): readonly string[] | 
   const { documentId, part } = route;
   const entry = entriesOf(session).find(one => one.documentId === documentId);
   if (entry === undefined) return undefined;
-  const partOf = entry.kind === 'board' ? cardOf : headingOf;
+  const partOf = hasCards(entry.kind) ? cardOf : headingOf;
   const inner = part === undefined ? undefined : partOf(session, documentId, part);
   return [
     ...foldersAbove(session.catalogue.document, documentId).map(({ title }) => title),
@@ -110,7 +111,7 @@ export function linkingTexts(session: LinkSession, target: DocumentId) {
     });
     if (kind === 'page')
       return session.pageOf(documentId).text().includes(address) ? [found(documentId)] : [];
-    if (kind !== 'board') return [];
+    if (!hasCards(kind)) return [];
     return cardsIn(session, documentId).flatMap(card => {
       const note = card.note();
       return note?.read().includes(address) === true ? [found(note.id, card)] : [];

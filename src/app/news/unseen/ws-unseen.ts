@@ -11,6 +11,7 @@ import { base } from '../../../ui/base.styles.ts';
 import { Following } from '../../../ui/following.ts';
 import { whenOf } from '../../../ui/format.ts';
 import { whenLoaded } from '../../chunks.ts';
+import { hasCards } from '../../documents/by-kind.ts';
 import type { ListedDocument } from '../../documents/documents-controller.ts';
 import { newsOf } from '../news.ts';
 import type { DocumentElement } from '../../documents/kind.ts';
@@ -92,7 +93,7 @@ export class WsUnseen extends LitElement {
     this.#unseen.follow(unseenOf(session));
     if (changed.has('document') && this.#drawn?.documentId !== shown?.documentId) this.#done();
     const changes = shown && unseenOf(session).of(shown.documentId);
-    const isOnBoard = ({ key }: Fact): boolean => shown?.kind === 'board' && key !== undefined;
+    const isOnBoard = ({ key }: Fact): boolean => hasCards(shown?.kind) && key !== undefined;
     this.#changes = changes === undefined ? [] : [...changes.passages, ...changes.facts.filter(isOnBoard)];
     if (document.hidden) return;
     this.#drawn = shown && changes && { documentId: shown.documentId, changes };

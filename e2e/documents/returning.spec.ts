@@ -127,3 +127,78 @@ test('History puts one passage back, and asks before it removes others’ later 
   await past.getByRole('button', { name: 'Put back' }).click();
   await allEqual([ana, bo], one => one === text.replace('March', 'March or so'));
 });
+
+test('a closed folder, a board’s cards and a page’s Contents show where something is unseen @rest', async ({
+  browser,
+  server,
+}) => {
+  const { ana, bo, bar } = await team(browser, server.url);
+  await replace(ana, 'March.', 'March.\n\n## Parts\n\nTwo antennas.\n\n## Questions\n\nNone.');
+  await allEqual([ana, bo], one => one.endsWith('None.'));
+  await ana.page.getByRole('button', { name: 'New document' }).click();
+  await ana.page.getByRole('menuitem', { name: 'Board' }).click();
+  await ana.page.getByRole('textbox', { name: 'Name of the board' }).fill('Sprint');
+  const add = async (title: string): Promise<void> => {
+    await ana.page.getByRole('textbox', { name: 'Add a card to To do' }).fill(title);
+    await ana.page.keyboard.press('Enter');
+  };
+  await add('Order antennas');
+  await bo.page.getByRole('link', { name: 'Sprint' }).click();
+  await expect(bo.page.getByRole('button', { name: /^Order antennas/ }).first()).toBeVisible();
+  await bo.page.getByRole('link', { name: 'Old rota' }).click();
+  await ana.page.evaluate(() => {
+    const { catalogue, firstPage } = globalThis.peerloom!.session;
+    catalogue.transact(document => {
+      const tree = document.tree('folders');
+      const { replicaId, counter } = tree.create(
+        { parent: 'root', index: 0 },
+        { title: 'Loggers', closed: true },
+      );
+      document
+        .map('documents')
+        .map(firstPage)
+        .set('folder', `${replicaId}.${String(counter)}`);
+    });
+  });
+  await add('Ask the landowner');
+  await replace(ana, 'Two antennas', 'Three antennas');
+
+  const folder = bo.page.getByRole('button', { name: 'Loggers', exact: true });
+  await expect(folder).toHaveAccessibleDescription('Changed');
+  await bo.page.getByRole('link', { name: 'Sprint' }).click();
+  await expect(bo.page.locator('.card[data-unseen]')).toHaveText([/Ask the landowner/]);
+  await bar.getByRole('button', { name: 'Done' }).click();
+  await expect(bo.page.locator('.card[data-unseen]')).toHaveCount(0);
+  await folder.click();
+  await bo.page.getByRole('link', { name: 'Sensor design' }).click();
+  const changed = bo.page.locator('ws-contents a[aria-description]');
+  await expect(changed).toHaveText(['Parts']);
+  await bar.getByRole('button', { name: 'Done' }).click();
+  await expect(changed).toHaveCount(0);
+  await expect(folder).not.toHaveAccessibleDescription('Changed');
+});
+
+for (const width of [390, 1280])
+  test(`no notice covers another after writing on a page that was deleted meanwhile, at ${String(width)} px @rest`, async ({
+    browser,
+    server,
+  }) => {
+    const { ana, bo } = await team(browser, server.url, { viewport: { width, height: 800 } });
+    await expect(bo.page).toHaveURL(/#\/\w+\/\w+$/);
+    await setNetwork(bo, false);
+    await replace(bo, 'March', 'April');
+    await ana.page.evaluate(() => {
+      const { catalogue, firstPage } = globalThis.peerloom!.session;
+      catalogue.transact(document => document.map('documents').map(firstPage).set('removed', true));
+    });
+    // A shorter cut is no partition.
+    await bo.page.waitForTimeout(4000);
+    await setNetwork(bo, true);
+    const deleted = bo.page.getByRole('status').filter({ hasText: /deleted/i });
+    const merged = bo.page.getByRole('status').filter({ hasText: 'One change needs a look.' });
+    await expect(deleted).toBeVisible();
+    await expect(merged).toBeVisible();
+    await expect(bo.editor).toContainText('April');
+    const [above, below] = [await deleted.boundingBox(), await merged.boundingBox()];
+    expect(above!.y + above!.height).toBeLessThanOrEqual(below!.y);
+  });

@@ -6,6 +6,7 @@ export const icons = {
   ...first,
   check: icon(svg`<path d="M20 6 9 17l-5-5"/>`),
   confirmed: icon(svg`<circle cx="12" cy="12" r="10"/><path d="m8 12 3 3 5-6"/>`),
+  bell: icon(svg`<path d="M6 16V10a6 6 0 0 1 12 0v6l2 2H4z"/><path d="M10 21h4"/>`),
   clock: icon(svg`<circle cx="12" cy="12" r="10"/><path d="M12 7v5l3.5 2.5"/>`),
   down: icon(svg`<path d="m6 9 6 6 6-6"/>`),
   next: icon(svg`<path d="m9 6 6 6-6 6"/>`),

@@ -204,7 +204,7 @@ export class DocumentsController {
     const name = view.name || storedTitleOf(documents[0] ?? current);
     this.#recent = this.#recentWith(view);
     if (absence === undefined) this.#readId = current.documentId;
-    if (this.#currentId === undefined) whenIdle(() => this.#nameAddress());
+    if (this.#currentId !== current.documentId) whenIdle(() => this.#nameAddress());
     session.storePosition({
       lastDocument:
         absence === undefined ? current.documentId : (documents[0]?.documentId ?? session.firstPage),
@@ -225,10 +225,12 @@ export class DocumentsController {
     if (current === undefined || absence !== undefined || atHome === true || atSettings === true) return;
     const isBlank =
       storedTitleOf(current) === kinds.page.storedUntitled && documents?.length === 1 && name === '';
-    if (this.#currentId !== undefined || isBlank) return;
+    if (this.#currentId === current.documentId || isBlank) return;
     const { hash } = location;
     // A link has been followed, and `hashchange` is still to come.
     if (hash !== this.#address && parseRoute(hash.slice(1)) !== undefined) return;
+    // From now on it stays, also if someone deletes it: typing must not go on in another page.
+    this.#currentId = current.documentId;
     this.#usualId = current.documentId;
     this.#address = current.href;
     if (hash !== current.href) history.replaceState(history.state, '', current.href);

@@ -12,5 +12,6 @@ export const linkStrings = {
   notCopied: t('links.notCopied', 'The browser did not allow copying.'),
   missing: t('links.missing', 'Deleted, or not here yet'),
   newPage: (title: string): string => t('links.newPage', 'New page “{title}”', { title }),
+  changed: t('links.changed', 'Changed'),
   contents: t('links.contents', 'Contents'),
 };

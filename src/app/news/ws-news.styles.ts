@@ -4,7 +4,7 @@ export const styles = css`
   .open {
     display: flex;
     align-items: center;
-    justify-content: space-between;
+    gap: 8px;
     width: 100%;
     min-height: 32px;
     padding: 0 8px;
@@ -13,9 +13,10 @@ export const styles = css`
     color: var(--thread);
     font-weight: 600;
   }
+  .open span {
+    margin-inline-start: auto;
+  }
   .plain {
-    justify-content: start;
-    gap: 8px;
     color: var(--ink-2);
     font-weight: 400;
   }

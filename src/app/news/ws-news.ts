@@ -163,7 +163,7 @@ export class WsNews extends LitElement {
         ?hidden=${count === 0 && !this.isOpen}
         @click=${() => void this.#open()}
       >
-        ${strings.title} <span>${count || nothing}</span>
+        ${icons.bell}${strings.title} <span>${count || nothing}</span>
       </button>
       <button
         type="button"

@@ -64,6 +64,16 @@ export class WsContents extends LitElement {
       a:hover {
         color: var(--thread);
       }
+      a[aria-description]::after {
+        display: inline-block;
+        width: 6px;
+        height: 6px;
+        margin-inline-start: 8px;
+        border-radius: 50%;
+        background: var(--thread);
+        vertical-align: middle;
+        content: '';
+      }
       a[aria-current] {
         border-color: var(--thread);
         color: var(--ink);
@@ -93,6 +103,8 @@ export class WsContents extends LitElement {
 
   @property({ attribute: false }) session: LinkSession | undefined;
   @property({ attribute: false }) documentId: DocumentId | undefined;
+  /** Where in the text there are unseen changes. */
+  @property({ attribute: false }) unseenAt: readonly number[] = [];
   @state() private headings: readonly Heading[] = [];
   /** The slug of the section that is being read. */
   @state() private current: string | undefined;
@@ -107,7 +119,10 @@ export class WsContents extends LitElement {
 
   /** `at`: a position in the text near the top of the window. */
   follow(at: number): void {
-    this.current = this.headings.findLast(({ from }) => from <= at)?.slug;
+    this.current = this.#sectionAt(at);
+  }
+  #sectionAt(at: number): string | undefined {
+    return this.headings.findLast(({ from }) => from <= at)?.slug;
   }
 
   #leave(): void {
@@ -138,6 +153,7 @@ export class WsContents extends LitElement {
     const { session, documentId, headings } = this;
     if (session === undefined || documentId === undefined || headings.length === 0) return nothing;
     const top = Math.min(...headings.map(({ level }) => level));
+    const changed = new Set(this.unseenAt.map(at => this.#sectionAt(at)));
     const close = (): boolean => (this.isOpen = false);
     const key = (event: KeyboardEvent): boolean => event.key === 'Escape' && close();
     return html`<button
@@ -157,6 +173,7 @@ export class WsContents extends LitElement {
               dir="auto"
               href=${documentHref(session.spaceId, documentId, slug)}
               aria-current=${slug === this.current ? 'location' : nothing}
+              aria-description=${changed.has(slug) ? linkStrings.changed : nothing}
               .style=${`padding-inline-start: ${String(12 * (1 + level - top))}px`}
               @click=${close}
               >${title}</a

@@ -44,6 +44,8 @@ export class WsPage extends LitElement {
   /** The space: its pictures, and its other pages. */
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) documentId: DocumentId | undefined;
+  /** Where in the text there are unseen changes. */
+  @property({ attribute: false }) unseenAt: readonly number[] = [];
   @state() private editor: 'loading' | 'ready' | 'failed' | 'none' = 'loading';
   /** The reading view is shown. `from`: the text position at its top. */
   @state() private reading: { readonly from: number } | undefined;
@@ -280,7 +282,12 @@ export class WsPage extends LitElement {
   override render(): TemplateResult {
     const { reading } = this;
     return html`<div class="corner">
-        <ws-contents .session=${this.session} .documentId=${this.documentId}></ws-contents>${
+        <ws-contents
+          .session=${this.session}
+          .documentId=${this.documentId}
+          .unseenAt=${this.unseenAt}
+        ></ws-contents
+        >${
           this.editor === 'ready' && (reading !== undefined || this.page?.text() !== '')
             ? html`<button
                 type="button"

@@ -327,8 +327,9 @@ export class WsBoard extends DocumentScreen {
     const held = cards.find(card => card.key === this.#carrying.key);
     const moved = this.#movers.size === 0 ? [] : cards.map(card => this.#movers.get(card.key));
     const isLast = at === this.#board.columns.length - 1;
-    return guard([column, at, isLast, this.isReader, drop, dragged, held, today(), ...moved], () =>
-      this.#column(column, at, drop, dragged),
+    return guard(
+      [column, at, isLast, this.isReader, drop, dragged, held, today(), this.unseen, ...moved],
+      () => this.#column(column, at, drop, dragged),
     );
   }
 

@@ -13,12 +13,13 @@ import { strings } from '../../documents/change-strings.ts';
 
 export { placeOf, putBack };
 
+/** Returns the positions of the marks. */
 export function markPage(
   view: EditorView,
   session: ContentSession,
   page: PageSession,
   passages: readonly Passage<Authored>[],
-): void {
+): number[] {
   const marked = passages.map(passage => {
     const { at, added } = placeOf(page, passage);
     const say = added.length === 0 ? strings.deletedThis : strings.wroteThis;
@@ -31,4 +32,5 @@ export function markPage(
     };
   });
   markPassages(view, marked);
+  return marked.map(({ at }) => at);
 }

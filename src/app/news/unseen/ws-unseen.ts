@@ -26,6 +26,7 @@ import { unseenOf, type DocumentChanges, type UnseenChanges } from './unseen-cha
 interface ShownPage {
   readonly view: EditorView | undefined;
   readonly page: PageSession | undefined;
+  unseenAt: readonly number[];
   reveal(from: number, to: number): void;
   focus(): void;
 }
@@ -106,9 +107,10 @@ export class WsUnseen extends LitElement {
     this.screen()?.markUnseen?.(
       new Set(this.#changes.flatMap(change => (isPassage(change) ? [] : (change.key ?? [])))),
     );
-    const { view, page } = this.page() ?? {};
+    const shown = this.page();
     const passages = this.#changes.filter(isPassage);
-    if (view === undefined || page === undefined) return;
+    if (shown?.view === undefined || shown.page === undefined) return;
+    const { view, page } = shown;
     if (this.#marks === undefined) {
       if (passages.length > 0) void this.#loadMarks();
       return;
@@ -116,7 +118,7 @@ export class WsUnseen extends LitElement {
     const marked = [view, ...passages];
     if (marked.length === this.#marked.length && marked.every((one, at) => one === this.#marked[at])) return;
     this.#marked = marked;
-    this.#marks.markPage(view, this.session, page, passages);
+    shown.unseenAt = this.#marks.markPage(view, this.session, page, passages);
   }
   async #loadMarks(): Promise<void> {
     this.#marks = await whenLoaded('unseenMarks');

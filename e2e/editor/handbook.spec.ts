@@ -184,6 +184,60 @@ test('code, formulas, callouts and SVG are finished in the editor, for reading a
   expect(ana.errors).toEqual([]);
 });
 
+test('colours and formulas work offline, and on paper @rest', async ({ browser, server }) => {
+  const context = await browser.newContext({ serviceWorkers: 'allow' });
+  const ana = await imported(context, server.url);
+  const { page, editor } = ana;
+  await search(page, 'Sensor');
+  await expect(editor.locator('math')).toHaveCount(2);
+  await ana.installed();
+  await server.stop();
+  await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
+  await page.reload();
+  await expect(editor.locator('math')).toHaveCount(2);
+  await expect(editor.locator('.code-keyword')).toHaveText(['def', 'return']);
+
+  // The browser's own menu prints what is there once the page has heard of it.
+  const sheet = page.locator('.print-sheet');
+  await expect(async () => {
+    await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+    expect(await sheet.count()).toBe(1);
+  }).toPass();
+  await page.emulateMedia({ media: 'print' });
+  await expect(sheet.locator('.code-keyword')).toHaveText(['def', 'return']);
+  await expect(sheet.locator('math[display=block] mfrac')).toBeVisible();
+  await expect(sheet.locator('.callout-title')).toHaveText('Warning');
+  // Paper does not scroll.
+  expect(await sheet.locator('pre code').evaluate(code => code.scrollWidth - code.clientWidth)).toBe(0);
+});
+
+test('among 1,000 documents the sidebar reveals the open one, and keeps its controls in sight @rest', async ({
+  context,
+  server,
+}) => {
+  const { page } = await Writer.open(context, server.url);
+  await page.evaluate(() =>
+    globalThis.peerloom!.session.catalogue.transact(catalogue => {
+      for (let n = 1; n <= 1000; n++) {
+        const id = String(n).padStart(32, 'a');
+        const entry = catalogue.map('documents').map(id);
+        entry.set('kind', 'page');
+        entry.set('title', `Minutes ${String(n)}`);
+        catalogue.list('order').push(id);
+      }
+    }),
+  );
+  await expect(railOf(page).getByRole('link', { name: 'Minutes 1', exact: true })).toBeVisible();
+  for (const title of ['Minutes 987', 'Minutes 9']) {
+    await search(page, title);
+    await expect(railOf(page).getByRole('link', { name: title, exact: true })).toBeInViewport();
+    await expect(page).toHaveTitle(`${title} · Peerloom`);
+    await expect(button(page, 'New document')).toBeInViewport();
+    await expect(page.getByRole('searchbox')).toBeInViewport();
+    await expect(page.getByRole('link', { name: 'Settings' })).toBeInViewport();
+  }
+});
+
 test('TeX is stored as it is typed, and prices stay text', async ({ context, server }) => {
   const ana = await Writer.open(context, server.url);
   const text = 'Sum\n$\\alpha*b*c_1$ for $5 and $10\n\n$$\n\\frac{a}{b} \\\\\n+ c*d*e\n=\n$$\nend';

@@ -112,10 +112,10 @@ describe('behaviour', () => {
       expect([...shown.querySelectorAll('.cm-line')].map(line => line.textContent)).toEqual([
         'One',
         '',
-        'Twohree words',
+        'TwoPut backThree words',
       ]);
-      expect(shown.querySelector('ins')?.textContent).toContain('hree');
-      expect(shown.querySelector('del')?.textContent).toBe('wo');
+      expect(shown.querySelector('ins')?.textContent).toBe('Three');
+      expect(shown.querySelector('del')?.textContent).toBe('Two');
     },
   );
 

@@ -1,5 +1,6 @@
 /** A fake page, without a replica. It checks the edits, so a binding that drifts fails at once. */
 import type { IdRange, TextChange } from '../../crdt/text/messages.ts';
+import { passagesOf, type Passage } from '../../crdt/text/passages.ts';
 import { shownPositions, type ShownPosition } from '../../crdt/text/shown-positions.ts';
 import { Text } from '../../crdt/text/text.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
@@ -79,8 +80,18 @@ class PlainHistory implements PageHistory {
   tableOrdersAt(): [] {
     return [];
   }
-  passages(): [] {
-    return [];
+  passages(from: number, to: number | PageVersion): Passage[] {
+    if (typeof to !== 'number' || from > to) return [];
+    const before = this.textAt(from);
+    const id = { replicaId: replica(0), counter: 0 };
+    return this.changes(from, to).flatMap(change =>
+      passagesOf([
+        { id, text: before.slice(0, change.from), was: true, is: true },
+        { id, text: before.slice(change.from, change.to), was: true, is: false },
+        { id, text: change.insert, was: false, is: true },
+        { id, text: before.slice(change.to), was: true, is: true },
+      ]),
+    );
   }
   deletedWith(): [] {
     return [];

@@ -1,6 +1,7 @@
 /** After time away, a person sees exactly what has changed. */
 import type { Browser, BrowserContextOptions } from '@playwright/test';
 import type { DocumentId } from '../../src/base/ids.ts';
+import { come, turnOnReading } from '../access/access-screens.ts';
 import { axeSource, faultsOf } from '../support/axe.ts';
 import { expect, test } from '../support/test.ts';
 import { allEqual, Writer } from '../support/writer.ts';
@@ -24,9 +25,9 @@ const isStored = (writer: Writer) =>
   expect.poll(async () => (await writer.status()).keeping.type).toBe('kept');
 
 /** Bo has seen a page, and a second one that Ana made. */
-async function team(browser: Browser, url: string, options: BrowserContextOptions = {}) {
+async function team(browser: Browser, url: string, options: BrowserContextOptions = {}, first = text) {
   const ana = await Writer.open(await browser.newContext(), url, 'Ana');
-  await replace(ana, '', text);
+  await replace(ana, '', first);
   await ana.page.evaluate(id => {
     globalThis.peerloom!.session.catalogue.transact(catalogue => {
       const entry = catalogue.map('documents').map(id);
@@ -36,7 +37,7 @@ async function team(browser: Browser, url: string, options: BrowserContextOption
     });
   }, rotaId);
   const bo = await Writer.open(await browser.newContext(options), await ana.shareLink(), 'Bo');
-  await allEqual([ana, bo], one => one === text);
+  await allEqual([ana, bo], one => one === first);
   return { ana, bo, bar: bo.page.getByRole('region', { name: 'Changes since you looked' }) };
 }
 
@@ -132,9 +133,8 @@ test('a closed folder, a board’s cards and a page’s Contents show where some
   browser,
   server,
 }) => {
-  const { ana, bo, bar } = await team(browser, server.url);
-  await replace(ana, 'March.', 'March.\n\n## Parts\n\nTwo antennas.\n\n## Questions\n\nNone.');
-  await allEqual([ana, bo], one => one.endsWith('None.'));
+  const long = `${text}\n\n## Parts\n\nTwo antennas.\n\n## Questions\n\nNone.`;
+  const { ana, bo, bar } = await team(browser, server.url, {}, long);
   await ana.page.getByRole('button', { name: 'New document' }).click();
   await ana.page.getByRole('menuitem', { name: 'Board' }).click();
   await ana.page.getByRole('textbox', { name: 'Name of the board' }).fill('Sprint');
@@ -202,3 +202,21 @@ for (const width of [390, 1280])
     const [above, below] = [await deleted.boundingBox(), await merged.boundingBox()];
     expect(above!.y + above!.height).toBeLessThanOrEqual(below!.y);
   });
+
+test('a reader sees what was added, and nothing that was deleted @rest', async ({ browser, server }) => {
+  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+  await replace(ana, '', text);
+  const rae = await come(browser, await turnOnReading(ana), 'Rae');
+  const page = rae.page.getByRole('article');
+  await expect(page).toContainText('30 days');
+  await setNetwork(rae, false);
+  await replace(ana, '30', 'ninety');
+  await replace(ana, rule, '');
+  await setNetwork(rae, true);
+  await expect(rae.page.getByRole('region', { name: 'Changes since you looked' })).toContainText(
+    '1 change by Ana',
+  );
+  await expect(page.locator('.unseen')).toHaveText(['The logger keeps ninety days of readings.']);
+  await expect(rae.page.getByRole('main')).not.toContainText(/30 days|Two people/);
+  expect(rae.errors).toEqual([]);
+});

@@ -48,6 +48,30 @@ test('a page that four people write; offline, in the dark', async ({ browser, pl
   await picture(ana, 'offline');
 });
 
+test('a page after time away', async ({ browser, plainServer: server }) => {
+  const look: Look = { viewport: { width: 1100, height: 620 }, deviceScaleFactor: 1.5, colorScheme: 'light' };
+  const yoko = await open(browser, server.url, 'Yoko', look);
+  await yoko.page.keyboard.insertText(plan);
+  const ana = await open(browser, await yoko.shareLink(), 'Ana');
+  await allEqual([yoko, ana], text => text === plan);
+  await yoko.switchNetwork(false);
+  await ana.page.evaluate(() => {
+    const { page } = globalThis.peerloom!.session;
+    for (const [old = '', insert = ''] of [
+      ['north', 'south'],
+      [/If the wind.*\n\n/.exec(page.text())?.[0], ''],
+      ['radios', 'radios and the lamp'],
+    ]) {
+      const from = page.text().indexOf(old);
+      const kept = insert.startsWith(old) ? old.length : 0;
+      page.replace(from + kept, from + old.length, insert.slice(kept));
+    }
+  });
+  await yoko.switchNetwork(true);
+  await expect(yoko.editor.locator('del')).toHaveCount(2);
+  await picture(yoko, 'returning');
+});
+
 test('a booking sheet on a phone, a board beside it', async ({ browser, plainServer: server }) => {
   const ana = new Booker(
     await open(browser, server.url, 'Ana', { viewport: { width: 1400, height: 760 } }),

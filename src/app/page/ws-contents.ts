@@ -8,6 +8,7 @@ import type { Heading } from '../../workspace/text/headings.ts';
 import { linkStrings } from '../links/strings.ts';
 import { headingsIn, type LinkSession } from '../links/targets.ts';
 import { documentHref } from '../session/route.ts';
+import { hasUnseen, type UnseenRanges } from './unseen-ranges.ts';
 
 /** The list follows the text once typing has paused for this long. */
 const pauseMs = 700;
@@ -103,8 +104,7 @@ export class WsContents extends LitElement {
 
   @property({ attribute: false }) session: LinkSession | undefined;
   @property({ attribute: false }) documentId: DocumentId | undefined;
-  /** Where in the text there are unseen changes. */
-  @property({ attribute: false }) unseenAt: readonly number[] = [];
+  @property({ attribute: false }) unseenAt: UnseenRanges = [];
   @state() private headings: readonly Heading[] = [];
   /** The slug of the section that is being read. */
   @state() private current: string | undefined;
@@ -119,10 +119,7 @@ export class WsContents extends LitElement {
 
   /** `at`: a position in the text near the top of the window. */
   follow(at: number): void {
-    this.current = this.#sectionAt(at);
-  }
-  #sectionAt(at: number): string | undefined {
-    return this.headings.findLast(({ from }) => from <= at)?.slug;
+    this.current = this.headings.findLast(({ from }) => from <= at)?.slug;
   }
 
   #leave(): void {
@@ -153,7 +150,6 @@ export class WsContents extends LitElement {
     const { session, documentId, headings } = this;
     if (session === undefined || documentId === undefined || headings.length === 0) return nothing;
     const top = Math.min(...headings.map(({ level }) => level));
-    const changed = new Set(this.unseenAt.map(at => this.#sectionAt(at)));
     const close = (): boolean => (this.isOpen = false);
     const key = (event: KeyboardEvent): boolean => event.key === 'Escape' && close();
     return html`<button
@@ -168,12 +164,12 @@ export class WsContents extends LitElement {
       <nav aria-labelledby="title" @keydown=${key}>
         <p id="title">${linkStrings.contents}</p>
         ${headings.map(
-          ({ title, slug, level }) =>
+          ({ title, slug, level, from }, at) =>
             html`<a
               dir="auto"
               href=${documentHref(session.spaceId, documentId, slug)}
               aria-current=${slug === this.current ? 'location' : nothing}
-              aria-description=${changed.has(slug) ? linkStrings.changed : nothing}
+              aria-description=${hasUnseen(this.unseenAt, from, headings[at + 1]?.from) ? linkStrings.changed : nothing}
               .style=${`padding-inline-start: ${String(12 * (1 + level - top))}px`}
               @click=${close}
               >${title}</a

@@ -26,6 +26,7 @@ import { pageStrings } from './strings.ts';
 import { holdTyping } from '../../ui/hold-typing.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { hrefIn } from '../session/route.ts';
+import type { UnseenRanges } from './unseen-ranges.ts';
 import type { WsContents } from './ws-contents.ts';
 
 /** The spaces in which *Read* is on. It stays on from page to page, also with a board in between. */
@@ -44,8 +45,7 @@ export class WsPage extends LitElement {
   /** The space: its pictures, and its other pages. */
   @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ attribute: false }) documentId: DocumentId | undefined;
-  /** Where in the text there are unseen changes. */
-  @property({ attribute: false }) unseenAt: readonly number[] = [];
+  @property({ attribute: false }) unseenAt: UnseenRanges = [];
   @state() private editor: 'loading' | 'ready' | 'failed' | 'none' = 'loading';
   /** The reading view is shown. `from`: the text position at its top. */
   @state() private reading: { readonly from: number } | undefined;
@@ -309,6 +309,7 @@ export class WsPage extends LitElement {
               .session=${this.session}
               .documentId=${this.documentId}
               @scroll=${this.#followSection}
+              .unseenAt=${this.unseenAt}
               .from=${reading.from}
             ></ws-reading>`
       }

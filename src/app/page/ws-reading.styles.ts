@@ -69,6 +69,11 @@ export const styles = css`
     background: color-mix(in oklch, var(--waiting) 16%, transparent);
     color: inherit;
   }
+  .unseen {
+    box-shadow:
+      -13px 0 var(--sheet),
+      -16px 0 var(--safe);
+  }
   .marked {
     background: var(--thread-soft);
     box-shadow: 0 0 0 6px var(--thread-soft);

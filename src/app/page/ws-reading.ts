@@ -35,6 +35,7 @@ import type { ContentSession } from '../session/space-session.ts';
 import type { ScrollPlace } from '../editor/editor.ts';
 import { finishBlocks } from '../technical/finish.ts';
 import { technicalStyles } from '../technical/styles.ts';
+import { hasUnseen, type UnseenRanges } from './unseen-ranges.ts';
 import './ws-contents.ts';
 
 /** Others' edits appear after a pause of this length … */
@@ -58,6 +59,7 @@ export class WsReading extends LitElement {
   @property({ attribute: false }) documentId: DocumentId | undefined;
   /** The text position that is at the top. */
   @property({ attribute: false }) from = 0;
+  @property({ attribute: false }) unseenAt: UnseenRanges = [];
   @state() private blocks: readonly Block[] = [];
   #imageStore: ImageStore | undefined;
   #ends: readonly (() => void)[] = [];
@@ -99,6 +101,7 @@ export class WsReading extends LitElement {
   protected override updated(changed: PropertyValues<this>): void {
     finishBlocks(this.renderRoot, code => this.#copyButton(code)).catch(console.error);
     if (this.note !== undefined) return;
+    this.#markUnseen();
     if (this.blocks[0]?.from === 0) markTitleLine(this.blocks[0].element);
     if (!changed.has('page')) return;
     const block = this.#blockAt(this.from);
@@ -152,6 +155,16 @@ export class WsReading extends LitElement {
     const threads = this.values === undefined ? [] : readThreads(this.values.document);
     const read = threads.find(({ id }) => id === thread);
     this.#mark(read && this.page && positionOfThread(this.page, read)?.from);
+  }
+  #markUnseen(): void {
+    const { blocks } = this;
+    blocks.forEach(({ from, element }, at) => {
+      const next = blocks[at + 1];
+      element.classList.toggle(
+        'unseen',
+        hasUnseen(this.unseenAt, this.#stored(from), next && this.#stored(next.from)),
+      );
+    });
   }
   #mark(at: number | undefined): void {
     this.renderRoot.querySelector('.marked')?.classList.remove('marked');

@@ -21,18 +21,22 @@ export async function readTimeline(
     : readTimeline(reader, documentId, from, keysFrom);
 }
 
+/** Reads the batches so far, but not the letters of older text that they delete. A reader's log lacks those. */
+export async function readBatches(reader: LogReader, timeline: TextTimeline): Promise<void> {
+  const { delivered, history } = reader.replica;
+  const from = timeline.read;
+  const to = delivered.length;
+  for await (const some of reader.stream(from, to, timeline.documentId))
+    for (const { batch, logIndex } of some) timeline.ingest(batch, logIndex);
+  if (history?.hasLost(from, to) === true) throw new UnreadableLog('a part of the history is damaged');
+  timeline.skipTo(to);
+}
+
 /** Reads until the timeline `isCurrent`. Rejects with `UnreadableLog` if a batch that it needs is lost. */
 export async function catchUp(reader: LogReader, timeline: TextTimeline): Promise<void> {
   const { documentId } = timeline;
-  const { delivered, history } = reader.replica;
   while (!timeline.isCurrent && timeline.text === reader.replica.text(documentId)) {
-    const from = timeline.read;
-    const to = delivered.length;
-    for await (const some of reader.stream(from, to, documentId))
-      for (const { batch, logIndex } of some) timeline.ingest(batch, logIndex);
-    if (history?.hasLost(from, to) === true) throw new UnreadableLog('a part of the history is damaged');
-    timeline.skipTo(to);
-
+    await readBatches(reader, timeline);
     for await (const some of reader.around(timeline.missingLetters()))
       for (const { batch } of some) timeline.ingestLetters(batch);
     if (timeline.missingLetters().length === 0) continue;

@@ -3,9 +3,9 @@ import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { keyOf } from '../../base/values.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import { passagesOf, textOfPieces, type Passage, type Stretch } from '../../crdt/text/passages.ts';
-import type { Moment } from '../../replica/documents/text-timeline.ts';
+import { TextTimeline, type Moment } from '../../replica/documents/text-timeline.ts';
 import type { LogReader } from '../../space/reading/log-reader.ts';
-import { readTimeline } from '../../space/reading/read-timeline.ts';
+import { readBatches, readTimeline } from '../../space/reading/read-timeline.ts';
 import { span } from '../../sync/numbers.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { changesIn, type Detail, type SingleChange } from './batch-changes.ts';
@@ -110,15 +110,46 @@ export async function readCardHistory(
   });
 }
 
+function unseenIn(reader: LogReader, spans: readonly Span[]) {
+  const unseen = new Set(spans.flatMap(one => logIndexesOf(reader, one)));
+  return {
+    unseen,
+    from: [...unseen].reduce((least, at) => Math.min(least, at), reader.replica.delivered.length),
+  };
+}
+
 /** The passages that lead from the text last seen to the present one, but for repairs that change no word. */
 export async function readPassages(
   reader: LogReader,
   documentId: DocumentId,
   spans: readonly Span[],
 ): Promise<Passage<Authored>[]> {
-  const unseen = new Set(spans.flatMap(one => logIndexesOf(reader, one)));
-  const from = [...unseen].reduce((least, at) => Math.min(least, at), reader.replica.delivered.length);
-  const timeline = await readTimeline(reader, documentId, Math.max(0, from - ownBatchesMax));
+  const batches = unseenIn(reader, spans);
+  return passagesIn(
+    await readTimeline(reader, documentId, Math.max(0, batches.from - ownBatchesMax)),
+    batches,
+  );
+}
+
+/** The same for a reader, who is shown no deleted text. */
+export async function readAdditions(
+  reader: LogReader,
+  documentId: DocumentId,
+  spans: readonly Span[],
+): Promise<Passage<Authored>[]> {
+  const { replica } = reader;
+  const batches = unseenIn(reader, spans);
+  const timeline = new TextTimeline(replica.text(documentId), documentId, replica, batches.from);
+  await readBatches(reader, timeline);
+  return passagesIn(timeline, batches).flatMap(({ at, added, causes }) =>
+    added.length === 0 ? [] : { at, added, causes, removed: [] },
+  );
+}
+
+function passagesIn(
+  timeline: TextTimeline,
+  { unseen, from }: ReturnType<typeof unseenIn>,
+): Passage<Authored>[] {
   const isUnseen = (moment: Moment | undefined): boolean =>
     moment !== undefined && (moment.isAutomatic ? moment.at >= from : unseen.has(moment.at));
   const passages = passagesOf(

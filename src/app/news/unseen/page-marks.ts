@@ -13,13 +13,19 @@ import { strings } from '../../documents/change-strings.ts';
 
 export { placeOf, putBack };
 
-/** Returns the positions of the marks. */
+/** What each passage covers now. */
+export const rangesOf = (page: PageSession, passages: readonly Passage[]) =>
+  passages.map(passage => {
+    const { at, added } = placeOf(page, passage);
+    return { from: at, to: added.at(-1)?.to ?? at };
+  });
+
 export function markPage(
   view: EditorView,
   session: ContentSession,
   page: PageSession,
   passages: readonly Passage<Authored>[],
-): number[] {
+): void {
   const marked = passages.map(passage => {
     const { at, added } = placeOf(page, passage);
     const say = added.length === 0 ? strings.deletedThis : strings.wroteThis;
@@ -32,5 +38,4 @@ export function markPage(
     };
   });
   markPassages(view, marked);
-  return marked.map(({ at }) => at);
 }

@@ -15,6 +15,7 @@ import { newsOf, type News } from '../news.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import {
   idsOf,
+  readAdditions,
   readFacts,
   readPassages,
   type Authored,
@@ -143,8 +144,12 @@ export class UnseenChanges {
       spans,
     );
     const others = facts.filter(({ detail }) => detail?.type !== 'text');
-    // A reader is shown no deleted text.
-    if (others.length === facts.length || session.isReader) return { spans, passages: [], facts };
+    if (others.length === facts.length) return { spans, passages: [], facts };
+    if (session.isReader) {
+      const passages = await readAdditions(reader, documentId, spans);
+      // A page that only lost words is still listed.
+      return { spans, passages, facts: passages.length === 0 ? facts : others };
+    }
     const page = session.pageOf(documentId);
     const isPutBack = ({ removed, added }: Passage): boolean =>
       added.length === 0 &&

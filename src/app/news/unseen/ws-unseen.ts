@@ -15,6 +15,7 @@ import { hasCards } from '../../documents/by-kind.ts';
 import type { ListedDocument } from '../../documents/documents-controller.ts';
 import { newsOf } from '../news.ts';
 import type { DocumentElement } from '../../documents/kind.ts';
+import type { UnseenRanges } from '../../page/unseen-ranges.ts';
 import type { PageSession } from '../../session/document-session.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type * as Marks from './page-marks.ts';
@@ -26,7 +27,7 @@ import { unseenOf, type DocumentChanges, type UnseenChanges } from './unseen-cha
 interface ShownPage {
   readonly view: EditorView | undefined;
   readonly page: PageSession | undefined;
-  unseenAt: readonly number[];
+  unseenAt: UnseenRanges;
   reveal(from: number, to: number): void;
   focus(): void;
 }
@@ -109,16 +110,17 @@ export class WsUnseen extends LitElement {
     );
     const shown = this.page();
     const passages = this.#changes.filter(isPassage);
-    if (shown?.view === undefined || shown.page === undefined) return;
+    if (shown?.page === undefined) return;
     const { view, page } = shown;
     if (this.#marks === undefined) {
       if (passages.length > 0) void this.#loadMarks();
       return;
     }
-    const marked = [view, ...passages];
+    const marked = [shown, view, ...passages];
     if (marked.length === this.#marked.length && marked.every((one, at) => one === this.#marked[at])) return;
     this.#marked = marked;
-    shown.unseenAt = this.#marks.markPage(view, this.session, page, passages);
+    shown.unseenAt = this.#marks.rangesOf(page, passages);
+    if (view !== undefined) this.#marks.markPage(view, this.session, page, passages);
   }
   async #loadMarks(): Promise<void> {
     this.#marks = await whenLoaded('unseenMarks');

@@ -72,12 +72,13 @@ test('a visitor answers the quiz, partitions, books on both sides, rewinds, bran
   await expect(onMap(page, 'Ana')).toContainText(/Waiting for|Requesting/);
   await expect(page.getByText('One owner at every moment.')).toBeVisible();
 
-  // Back to the election that the split made necessary.
+  // Back to the election that the split made necessary. A split vote may have taken a term.
   const confirmedAt = await nowOf(page);
   const table = page.getByRole('region', { name: 'The Loom' }).getByRole('button', { name: 'As a table' });
   await table.click();
   await page
-    .getByRole('row', { name: /leads in term 2/ })
+    .getByRole('row', { name: /leads in term [2-9]/ })
+    .first()
     .getByRole('button')
     .click();
   await table.click();

@@ -54,7 +54,7 @@ function open(text = '', imageStore = new ImageStore(space())) {
         ? expect(page.text()).toBe(expected)
         : expect(page.text()).toMatch(expected),
     );
-  return { page, parent, view, said, shelf: imageStore, becomes };
+  return { editor, page, parent, view, said, shelf: imageStore, becomes };
 }
 
 type Data = Readonly<Record<string, string>>;
@@ -201,7 +201,7 @@ describe('cells and code', () => {
     await early.becomes('| Name | Hours |\n| --- | --- |\n| two lines | 4 |\n\n');
     const code = open();
     paste(code.view, { 'text/plain': '\tif a:\n\t\treturn b\n\telse:\n\t\treturn c' });
-    await code.becomes('\tif a:\n\t\treturn b\n\telse:\n\t\treturn c');
+    await code.becomes('\tif a:\n\t\treturn b\n\telse:\n\t\treturn c'.replaceAll('\t', '\u00a0'.repeat(4)));
   });
 
   const source = 'if (a * b) {\n    return "*x*";\n}';
@@ -382,4 +382,15 @@ describe('copying', () => {
     expect(data).toMatchObject({ 'text/plain': 'b', [markdownType]: '**b**' });
     expect(page.text()).toBe('a ');
   });
+});
+
+test('plain text is pasted as it was seen, and what Copy as Markdown copied as its source', async () => {
+  const plain = open();
+  paste(plain.view, { 'text/plain': '__init__ *a* 2*4*96' });
+  await plain.becomes(String.raw`\_\_init\_\_ \*a\* 2\*4\*96`);
+  const source = String.raw`*soon* 2\*4`;
+  const copied = open(source).editor.markdown();
+  const target = open();
+  paste(target.view, { 'text/plain': copied });
+  await target.becomes(source);
 });

@@ -29,6 +29,7 @@ import { markdownIn } from './transfer/copy.ts';
 import './ws-note.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
 import { nameOf } from '../../ui/names.ts';
+import { noteCopiedSource } from './transfer/paste.ts';
 
 /** A position in a page's text, and how far below the top of the window its block begins. */
 export interface ScrollPlace {
@@ -240,7 +241,8 @@ export function openEditor(options: PageEditorOptions): PageEditor {
     focus: () => view.focus(),
     markdown: () => {
       const { selection, doc } = view.state;
-      return markdownIn(view.state, selection.main.empty ? { from: 0, to: doc.length } : selection.main);
+      const range = selection.main.empty ? { from: 0, to: doc.length } : selection.main;
+      return noteCopiedSource(markdownIn(view.state, range));
     },
     readThread: (thread, reveal) => view.dispatch(reading(view.state, thread, reveal)),
     reveal: (from, to) => {

@@ -74,7 +74,7 @@ test.each(['Boat\\*2027\\*x', table('Boat\\*2027\\*x')])('copying in %j gives th
 });
 
 test.each([
-  ['text', '3\\. *a*'],
+  ['text', '3\\. \\*a\\*'],
   ['plain', '3\\. \\*a\\*'],
   ['word processor', '3\\. \\*a\\*'],
 ] as const)('a paste of the kind %j is stored as %j', async (source, result) => {

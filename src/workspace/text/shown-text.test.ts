@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shownExcerpt, shownInline, shownText } from './shown-text.ts';
-import { asTyped, literalText } from './stored-text.ts';
+import { asPasted, asTyped, literalText } from './stored-text.ts';
 
 test.each([
   ['# A **b** _c_ ~~d~~ `*e*`', 'A b c d *e*'],
@@ -68,4 +68,37 @@ test.each([
 test('other pasted Markdown is unchanged', () => {
   const markdown = '# A\n\n1. **b**s `2*3*4`\n2. www.c.org/d*e\n\n```\n5. f*g\n```';
   expect(asTyped(markdown)).toBe(markdown);
+});
+
+test.each([
+  '2*4*96 inch, or 2 * 4 * 96 and 2**3**2',
+  'rm *.txt *.md',
+  'def __init__(self, *args, **kwargs, **more): calls[0](x)',
+  '# a comment\necho `date` > _log_',
+  'Write to <ana@example.org> &amp; <b>Bo</b>',
+  String.raw`\\server\share\*.doc, or \d+\.\d+`,
+  'Total\n-----\n> 10\n===',
+  '- 5 °C',
+  '+ cheap\n- far\n- loud',
+  '~~ from $x$ ~~5~~',
+])('the pasted plain text %j shows as it was', text => {
+  expect(shownText(asPasted(text)).text).toBe(text);
+});
+
+test('a list in pasted plain text stays a list, with literal items', () => {
+  expect(asPasted('Buy:\n- *.txt *.md\n  - _a_\n\n1. one\n17. April')).toBe(
+    'Buy:\n- \\*.txt \\*.md\n  - \\_a\\_\n\n1. one\n17\\. April',
+  );
+});
+
+test.each([
+  '# Plan\n\n*Soon*',
+  'A\n## B',
+  '```\na_*\n```',
+  '| a | b |\n|---|---|',
+  '- [x] hall',
+  'See [the *map*](https://example.org)',
+  'Bring **boots**.',
+])('the pasted text %j is evidently Markdown', markdown => {
+  expect(asPasted(markdown)).toBe(markdown);
 });

@@ -104,6 +104,44 @@ export function asTyped(text: string, nextNumber = 1): string {
       if (!isUsed) escapes.add(from);
     },
   });
-  const cuts = [0, ...[...escapes].sort((a, b) => a - b)];
+  return escapedAt(text, [...escapes]);
+}
+
+function escapedAt(text: string, offsets: readonly number[]): string {
+  const cuts = [0, ...offsets.toSorted((a, b) => a - b)];
   return cuts.map((at, n) => text.slice(at, cuts[n + 1])).join('\\');
+}
+
+/**
+ * Syntax that hardly occurs by accident: a heading (`# x` above text is more likely a comment in a script), a
+ * fence, a table's rule, a task, a link or bold words.
+ */
+const markdownSyntax =
+  /^(?:#{2,6} \S|# .+\n\n|```|~~~|\$\$$|[ :-]*\|[ :|-]*--[ :|-]*$| *[-*] \[[ x]\] )|\]\([^\s()]*[:/.#][^\s()]*[ )]|(?<![^\s(])\*\*[^\s*](?:[^*]*[^\s*,(])?\*\*/m;
+
+const itemMarker = /^ *(?:[-*]|\d{1,9}[.)]) (?=\S)/;
+
+/**
+ * Markdown for text from an unknown source. It shows as it is, unless it is evidently Markdown. Its lists
+ * become lists, which look the same. `nextNumber`: as for `asTyped`.
+ */
+export function asPasted(text: string, beginsLine = true, nextNumber = 1): string {
+  if (markdownSyntax.test(text)) return asTyped(text, nextNumber);
+  const lines = text.split('\n');
+  // One "- 5 °C" is no list, and "+ cheap" above "- far" must keep its sign.
+  if (lines.filter(line => itemMarker.test(line)).length < 2 || /^ *\+ /m.test(text))
+    return literalText(text, beginsLine);
+  const listed = lines
+    .map(line => {
+      const [marker = ''] = itemMarker.exec(line) ?? [];
+      return marker + literalText(line.slice(marker.length));
+    })
+    .join('\n');
+  const dates: number[][] = [];
+  markdownParser.parse(listed).iterate({
+    enter({ name, node, from }) {
+      if (name === 'OrderedList') dates.push(datesIn(node, listed, from === 0 ? nextNumber : 1));
+    },
+  });
+  return escapedAt(listed, dates.flat());
 }

@@ -1,6 +1,6 @@
 /** How text from the clipboard goes into a page. */
 import type { EditorState, TransactionSpec } from '@codemirror/state';
-import { asTyped, literalText } from '../../../workspace/text/stored-text.ts';
+import { asPasted, literalText } from '../../../workspace/text/stored-text.ts';
 import { cleanText } from '../../documents/markdown-files.ts';
 import { isVerbatim } from '../markup/complete-edit.ts';
 import { beginsLine } from '../../../workspace/merge/markup/layout.ts';
@@ -24,15 +24,22 @@ export function notePasteKey(event: Event): void {
 
 export const isPlainAsked = (): boolean => isPlainKey;
 
-/**
- * Text without a known source is read as Markdown, except for what typing would escape too, such as `2*3*4`.
- */
+/** What *Copy as Markdown* last copied. The clipboard holds it as plain text, for other programs. */
+let copiedSource: string | undefined;
+
+export function noteCopiedSource(markdown: string): string {
+  copiedSource = markdown;
+  return markdown;
+}
+
+/** What to insert for text without a known source. */
 export function typedMarkdown({ doc, selection }: EditorState, text: string): string {
+  if (text === copiedSource) return text;
   const line = doc.lineAt(selection.main.from);
   // After a bullet no number begins a list.
   const number =
     marksOf(line.text).sign.length === 1 && selection.main.from > line.from ? NaN : nextNumber(doc, line, '');
-  return asTyped(text, number);
+  return asPasted(text, text.includes('\n') || beginsLine(doc, selection.main.from), number);
 }
 
 /**

@@ -77,3 +77,16 @@ test('table moves, deleted rows and conflicting values survive reloads, and eras
   await expect(cell(ana, 2, 1)).toHaveText(/^1[58]0$/);
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
+
+test('a triple click on the line above a table selects that line without the table @rest', async ({
+  context,
+  server,
+}) => {
+  const ana = await Writer.open(context, server.url);
+  const table = '| Item | Cost |\n| --- | --- |\n| Nets | 120 |';
+  await ana.page.keyboard.insertText(`Plan\n\n## Costs\n${table}\n\nEnd`);
+  await ana.editor.getByText('Costs').click({ clickCount: 3 });
+  await ana.page.keyboard.press('Backspace');
+  await expect.poll(() => ana.text()).not.toContain('Costs');
+  expect(await ana.text()).toContain(table);
+});

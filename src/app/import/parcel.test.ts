@@ -222,3 +222,12 @@ test('the encoding that the user picks for one file applies to the others in tha
   expect(asked).toEqual(['a.txt']);
   expect(textOf(documents, 'b.txt')).toBe('Привет, Мир');
 });
+
+test('a page finds its picture when both are chosen as single files, without their folders', async () => {
+  const { documents, left } = await opened([
+    brought('Trip.md', '# Trip\n\n![map](images/Map.png)\n'),
+    brought('Map.png', greyDot),
+  ]);
+  expect(textOf(documents, 'Trip.md')).toContain('{map|Map.png}');
+  expect(left).toEqual({});
+});

@@ -10,6 +10,9 @@ import { unticked } from '../../workspace/text/unticked.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import { openSession, type TestSession } from '../testing/session.ts';
 import { duplicate } from './duplicate.ts';
+import { addComment } from '../../workspace/model/card-comments.ts';
+import { readCatalogue } from '../../workspace/model/catalogue.ts';
+import { titleOfPage } from '../../workspace/model/titles.ts';
 
 const documentId = 'e'.repeat(32) as DocumentId;
 const at = (start: string) => ({
@@ -75,4 +78,34 @@ test('only tasks lose their tick', () => {
   expect(unticked('- [x] a\n  1. [X] b [x]\n\n```\n- [x] code\n```')).toBe(
     '- [ ] a\n  1. [ ] b [x]\n\n```\n- [x] code\n```',
   );
+});
+
+test('a board’s copy has the comments of its cards', { tags: 'rest' }, async () => {
+  const session = await openSession();
+  const values = session.valuesOf(documentId);
+  values.transact(document => {
+    const card = addCard(document, addColumn(document, 'To do'), 'Hall')!;
+    fillCard(document, card, { due: '2027-03-06', isDone: false, note: '', tags: [], people: [] });
+  });
+  const firstCard = (document: typeof values.document) => readBoard(document).columns[0]!.cards[0]!;
+  const comment = { by: session.profile(), wallMs: 1, text: 'Ask for the key' };
+  values.transact(document => void addComment(firstCard(document).id, comment)(document));
+  expect(firstCard((await copyOf(session, 'board')).document).commentCount).toBe(1);
+});
+
+test.each([
+  ['| a | b |\n|---|---|\n| 1 | 2 |\n', '| a | b |\n|---|---|\n| 1 | 2 |\n', '| a | b | (copy)'],
+  ['---\ntags: x\n---\nPlan\n', '---\ntags: x\n---\nPlan\n', 'Plan (copy)'],
+  ['Plan\n\nSoon', 'Plan (copy)\n\nSoon', ''],
+])('the copy of the page %j is marked without breaking its first line', async (text, copied, title) => {
+  const session = await openSession();
+  const { hash } = location;
+  onTestFinished(() => history.replaceState(null, '', hash || location.pathname + location.search));
+  session.pageOf(documentId).edit([{ from: 0, to: 0, insert: text }]);
+  const shown = titleOfPage(session.pageOf(documentId));
+  await duplicate(session, { documentId, kind: 'page', title: '', shown } as ListedDocument, []);
+  const id = /[\da-f]{32}$/.exec(location.hash)![0] as DocumentId;
+  expect(session.pageOf(id).text()).toBe(copied);
+  const { documents } = readCatalogue(session.catalogue.document, session.firstPage);
+  expect(documents.find(one => one.documentId === id)?.title).toBe(title);
 });

@@ -1,13 +1,16 @@
 /**
  * Holds back what a person types while a control loads the field that they mean to type in. Until then the
- * focus is still in the page, where the first letter would replace the selection.
+ * focus is still in the page, where the first letter would replace the selection. Every control that waits for
+ * a chunk and then moves the focus uses this. If it opens no field, the keys are dropped, as they are in it.
  */
 
-function focused(): Element | null {
-  let element = document.activeElement;
-  while (element?.shadowRoot?.activeElement) element = element.shadowRoot.activeElement;
-  return element;
+/** The focused element, followed by the shadow hosts around it. */
+function focusPath(): Element[] {
+  const path: Element[] = [];
+  for (let one = document.activeElement; one; one = one.shadowRoot?.activeElement ?? null) path.unshift(one);
+  return path;
 }
+const focused = (): Element | null => focusPath()[0] ?? null;
 
 const isField = (element: Element | null): element is HTMLElement =>
   element instanceof HTMLElement &&
@@ -32,7 +35,7 @@ export function holdTyping<Result>(opening: Promise<Result>, isForSameField = fa
   };
   const releaseIfArrived = (): void => {
     const now = focused();
-    if (now !== origin && (isField(now) || now?.closest('dialog'))) release();
+    if (now !== origin && (isField(now) || focusPath().some(one => one.closest('dialog')))) release();
   };
   const take = (event: Event, text: string): void => {
     event.preventDefault();

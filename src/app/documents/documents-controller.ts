@@ -32,6 +32,7 @@ import { afterFrame } from '../../ui/after-frame.ts';
 import { Following } from '../../ui/following.ts';
 import { tell } from '../../ui/tell.ts';
 import { whenLoaded } from '../chunks.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 interface Moved {
   readonly documentId: DocumentId;
@@ -372,7 +373,7 @@ export class DocumentsController {
     if (this.#session?.guestLinks().some(link => link.documentId === documentId) !== true)
       this.#remove(documentId);
     else
-      void whenLoaded('guests').then(
+      void holdTyping(whenLoaded('guests')).then(
         async ({ confirmDeleting }) => (await confirmDeleting(shown)) && this.#remove(documentId),
       );
   }

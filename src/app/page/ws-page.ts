@@ -133,7 +133,7 @@ export class WsPage extends LitElement {
       return;
     }
     const { page } = this;
-    await load.reading();
+    await holdTyping(load.reading());
     readIn.add(this.session ?? this);
     if (page === this.page) this.reading = { from: this.#open?.place().at ?? 0 };
   }

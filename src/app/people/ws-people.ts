@@ -29,6 +29,7 @@ import { icons } from '../../ui/all-icons.ts';
 import { styles } from './ws-people.styles.ts';
 import './ws-avatar.ts';
 import '../../ui/ws-menu.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 @customElement('ws-people')
 export class WsPeople extends LitElement {
@@ -149,7 +150,7 @@ export class WsPeople extends LitElement {
     const { key, isOurs, canTakeOut } = device;
     if (this.view?.isReader === true) return nothing;
     const ask = async (type: 'remove' | 'admin'): Promise<void> => {
-      await load.accessScreens();
+      await holdTyping(load.accessScreens());
       tell(this, 'lock-asked', { type, device: key as DeviceId, name });
     };
     const item = (label: string, type: 'same' | 'lost') => ({
@@ -215,7 +216,7 @@ export class WsPeople extends LitElement {
   #showChanges(deviceId: DeviceId): void {
     const { session } = this;
     if (session !== undefined)
-      void whenLoaded('changes').then(({ showChanges }) => showChanges(session, deviceId));
+      void holdTyping(whenLoaded('changes')).then(({ showChanges }) => showChanges(session, deviceId));
   }
 
   /** Their changes can still be undone. */
@@ -239,7 +240,8 @@ export class WsPeople extends LitElement {
       const names = listOf([...new Set(devices.map(id => naming.label(id)))]);
       return {
         label: `${names} · ${whenOf(record.wallMs, Date.now())}`,
-        run: () => void whenLoaded('changes').then(({ offerTakeBack }) => offerTakeBack(session, record)),
+        run: () =>
+          void holdTyping(whenLoaded('changes')).then(({ offerTakeBack }) => offerTakeBack(session, record)),
       };
     });
     return html`<div class="removed">

@@ -18,6 +18,7 @@ import type { PersonQuestion } from './person-questions.ts';
 import { strings } from './person-strings.ts';
 import { styles } from './ws-person.styles.ts';
 import { showModal } from '../../ui/back.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 type About<Type extends PersonQuestion['type']> = Extract<PersonQuestion, { type: Type }>;
 
@@ -85,7 +86,7 @@ export class WsPerson extends LitElement {
     await (isAsking ? persons?.ask(question.device) : persons?.takeOut(question.device));
   }
   async #askToRemove({ device, name }: { device: DeviceId; name: string }): Promise<void> {
-    await load.accessScreens();
+    await holdTyping(load.accessScreens());
     tell(this, 'lock-asked', { type: 'remove', device, name, isLost: true });
   }
 

@@ -28,6 +28,7 @@ import { isSafariTab } from '../session/safari.ts';
 import { deviceLabel, nameOfDevice } from '../people/device-name.ts';
 import { errorText } from '../status/error-strings.ts';
 import { today } from '../../ui/today.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 type NameOf = (space: string, day: string) => string;
 
@@ -294,7 +295,7 @@ export class WsStorage extends LitElement {
 
   async #remove(session: SpaceSession): Promise<void> {
     try {
-      this.message = await (await import('./remove-space.ts')).removeSpace(session);
+      this.message = await (await holdTyping(import('./remove-space.ts'))).removeSpace(session);
     } catch (error) {
       this.message = errorText(error);
     }

@@ -44,8 +44,9 @@ export class NavigationController {
     this.#documents = documents;
     this.#panels = panels;
     space.addEventListener('template-chosen', ({ detail }) => {
-      this.#expect();
+      const arrival = this.#expect();
       documents.createFrom(detail);
+      void holdTyping(arrival);
     });
     space.addEventListener('place-chosen', ({ detail }) => void this.#goTo(detail));
     const moved = (): void => {
@@ -80,14 +81,15 @@ export class NavigationController {
   #arrived: (() => void) | undefined;
 
   create(kind: DocumentKind): void {
-    this.#expect();
-    const arrival = new Promise<void>(resolve => (this.#arrived = resolve));
+    const arrival = this.#expect();
     void holdTyping(this.#documents.create(kind).then(isCreated => (isCreated ? arrival : undefined)));
     void this.#panels.showRail(false);
   }
-  #expect(): void {
+  /** Resolves when the next document has the focus. */
+  #expect(): Promise<void> {
     this.#focusNext = true;
     this.#focusFor = this.#documents.view?.current.documentId;
+    return new Promise(resolve => (this.#arrived = resolve));
   }
 
   /** Goes to the place that was left, or else to the heading or card that the address names. */

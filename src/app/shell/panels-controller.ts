@@ -10,6 +10,7 @@ import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { MediaController, phone, wide } from '../../ui/media-controller.ts';
 import { tell } from '../../ui/tell.ts';
 import type { WsSpace } from './ws-space.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -85,6 +86,11 @@ export class PanelsController {
     if (isWide()) keepChoice(peopleKey, this.people ? 'open' : 'shut');
   }
 
+  /** Only on a phone does a panel take the focus. */
+  #loaded<Chunk>(chunk: Promise<Chunk>): Promise<Chunk> {
+    return this.isPhone ? holdTyping(chunk) : chunk;
+  }
+
   async showRail(open: boolean): Promise<void> {
     await load.beside();
     if (!this.isPhone || open === this.rail) return;
@@ -101,7 +107,7 @@ export class PanelsController {
     this.#storePeopleOpen();
     if (!open) tell(this.#space, 'people-hidden');
     this.#space.requestUpdate();
-    await load.beside();
+    await this.#loaded(load.beside());
     await this.#drawn();
     if (!this.isPhone) return;
     if (open) this.#space.panel.focusFirst();
@@ -112,7 +118,7 @@ export class PanelsController {
     if (open) {
       this.network = 'loading';
       try {
-        await load.network();
+        await this.#loaded(load.network());
       } catch (error) {
         console.error(error);
         this.network = 'failed';
@@ -134,7 +140,7 @@ export class PanelsController {
 
   /** `forGuests`: its guest link is chosen. */
   async showShare(forGuests?: ListedDocument): Promise<void> {
-    await load.beside();
+    await holdTyping(load.beside());
     const { session, share } = this.#space;
     // Opening Share must not make a link.
     await share.show(

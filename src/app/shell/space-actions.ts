@@ -41,10 +41,10 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
   };
   const writing: CommandActions = {
     ...Object.fromEntries(documentKinds.map(kind => [`new-${kind}`, () => navigation.create(kind)])),
-    import: () => void load.beside().then(() => rail().chooseFiles()),
-    'import-folder': () => void load.beside().then(() => rail().chooseFolder()),
+    import: () => void holdTyping(load.beside()).then(() => rail().chooseFiles()),
+    'import-folder': () => void holdTyping(load.beside()).then(() => rail().chooseFolder()),
     read: page === null ? undefined : () => void page.read(),
-    duplicate: document && (() => void load.beside().then(() => rail().duplicate(document))),
+    duplicate: document && (() => void holdTyping(load.beside()).then(() => rail().duplicate(document))),
     rename: document && inRail(() => rail().rename(document.documentId)),
     'move-up': move(-1),
     'move-down': move(1),

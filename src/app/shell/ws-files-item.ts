@@ -10,10 +10,11 @@ import { strings } from './strings.ts';
 import { styles } from './ws-rail.styles.ts';
 import { tell } from '../../ui/tell.ts';
 import { frameStrings } from '../session/frame-strings.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 /** `name`: shows only files of that name. */
 export function openFiles(host: HTMLElement, session: SpaceSession, name?: string): void {
-  load.attachments().then(
+  holdTyping(load.attachments()).then(
     ({ showFiles }) => showFiles(session, name),
     () => tell(host, 'remark-made', frameStrings.unloaded),
   );

@@ -115,7 +115,7 @@ export class WsRail extends LitElement {
   }
   duplicate(document: ListedDocument): void {
     if (this.session)
-      duplicate(this.session, document, this.view?.documents ?? []).catch(() =>
+      holdTyping(duplicate(this.session, document, this.view?.documents ?? [])).catch(() =>
         tell(this, 'remark-made', frameStrings.unloaded),
       );
   }
@@ -263,7 +263,7 @@ export class WsRail extends LitElement {
       print:
         session &&
         document &&
-        (() => void load.tools().then(() => tell(this, 'print-asked', { session, document }))),
+        (() => void holdTyping(load.tools()).then(() => tell(this, 'print-asked', { session, document }))),
     };
   }
 

@@ -142,7 +142,7 @@ export class WsSpace extends LitElement {
         navigation: this.#navigation,
         rail: () => this.rail,
         page: () => this.page,
-        exportShown: () => void this.#runCommand('export'),
+        exportShown: () => void holdTyping(this.#runCommand('export')),
       },
       on,
     );

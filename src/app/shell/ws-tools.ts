@@ -21,6 +21,7 @@ import './ws-shortcuts.ts';
 import type { WsExport } from '../export/ws-export.ts';
 import type { WsPalette } from './ws-palette.ts';
 import type { WsShortcuts } from './ws-shortcuts.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 /** Whether the target is a text input. */
 function isText(target: EventTarget | undefined): boolean {
@@ -95,7 +96,8 @@ export class WsTools extends LitElement {
       palette: () => this.palette.show(this.#all()),
       shortcuts: () => this.shortcuts.show(),
       export: () => this.exporter.show(),
-      files: () => void load.attachments().then(({ showFiles }) => this.session && showFiles(this.session)),
+      files: () =>
+        void holdTyping(load.attachments()).then(({ showFiles }) => this.session && showFiles(this.session)),
       print: this.#printing(),
       light: () => chooseTheme('light'),
       dark: () => chooseTheme('dark'),
@@ -111,7 +113,7 @@ export class WsTools extends LitElement {
   }
   #printing(): (() => void) | undefined {
     if (this.#shown() === undefined) return undefined;
-    return () => void this.#paper.print().catch((error: unknown) => console.error(error));
+    return () => void holdTyping(this.#paper.print()).catch((error: unknown) => console.error(error));
   }
 
   run(id: CommandId): void {

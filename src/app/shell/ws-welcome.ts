@@ -12,6 +12,7 @@ import { Following } from '../../ui/following.ts';
 import type { CommandActions } from './commands.ts';
 import { strings } from './strings.ts';
 import { styles } from './ws-welcome.styles.ts';
+import { holdTyping } from '../../ui/hold-typing.ts';
 
 @customElement('ws-welcome')
 export class WsWelcome extends LitElement {
@@ -45,8 +46,8 @@ export class WsWelcome extends LitElement {
       <p><b>${lead}</b> ${about}</p>
       <p class="ways">
         ${begin}
-        <button type="button" @click=${() => void this.#begin('meeting')}>${meeting}</button>
-        <button type="button" @click=${() => void this.#begin('packing')}>${packing}</button>
+        <button type="button" @click=${() => void holdTyping(this.#begin('meeting'))}>${meeting}</button>
+        <button type="button" @click=${() => void holdTyping(this.#begin('packing'))}>${packing}</button>
         <button type="button" @click=${() => this.actions()['new-board']?.()}>${board}</button>
         <button type="button" @click=${() => this.actions()['new-poll']?.()}>${poll}</button>
         <button type="button" @click=${() => this.actions()['new-bookings']?.()}>${bookings}</button>

@@ -11,6 +11,7 @@ import type { Answer } from '../../../workspace/model/poll.ts';
 import { strings } from './strings.ts';
 import { shownTitle } from '../dates/local-dates.ts';
 import { nameOf } from '../../../ui/names.ts';
+import { holdTyping } from '../../../ui/hold-typing.ts';
 
 /** None for an answer that is only text. */
 export function dateItems(host: HTMLElement, editing: Editing, { when, key }: Answer): MenuItem[] {
@@ -22,7 +23,7 @@ export function dateItems(host: HTMLElement, editing: Editing, { when, key }: An
     run: () => downloadCalendar(host, name, [{ ...when, uid: key, summary }]),
   };
   const toSlot = (): void => {
-    import('./to-slot.ts')
+    holdTyping(import('./to-slot.ts'))
       .then(({ makeSlot }) => makeSlot(editing, when))
       .catch((error: unknown) => reportUnloaded(host, error));
   };

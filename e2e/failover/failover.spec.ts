@@ -1,6 +1,6 @@
 /**
- * Twenty leaders are killed, one after the other, and two peers ask for one place at once. What is printed
- * goes into bench/README.md.
+ * Twenty leaders are killed, one after the other, and two peers ask for one place at once. It prints the
+ * times until a new leader and a confirmed booking.
  */
 import type { DocumentId } from '../../src/base/ids.ts';
 import { bookers, leaderOf, type Booker } from '../bookings/booking.ts';

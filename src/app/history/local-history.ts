@@ -6,6 +6,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import type { Passage } from '../../crdt/text/passages.ts';
+import type { TextChange } from '../../crdt/text/messages.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import type { AuthorOf } from './moments.ts';
 import type * as Engine from './timeline.ts';
@@ -99,6 +100,9 @@ export class LocalHistory implements PageHistory {
   }
   textAt(count: number): string {
     return this.#timeline?.textAt(count) ?? '';
+  }
+  changes(from: number, to: number): readonly TextChange[] {
+    return this.#timeline?.changes(from, to) ?? [];
   }
   passages(from: number, to: number | PageVersion): readonly Passage[] {
     const isHere = typeof to === 'number' || this.versionText(to) !== undefined;

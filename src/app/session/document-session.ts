@@ -44,9 +44,11 @@ export interface PageHistory {
   /** The page's text after its first `count` moments. */
   textAt(count: number): string;
   /**
-   * What changed between the first `from` and the first `to` moments, in text order. `Infinity` is now.
-   * None for a version that has not arrived.
+   * What changed between the first `from` and the first `to` moments. The changes are in text
+   * order, and each applies after the ones before it.
    */
+  changes(from: number, to: number): readonly TextChange[];
+  /** The same as passages that can be put back. `Infinity` is now. None for a version that has not arrived. */
   passages(from: number, to: number | PageVersion): readonly Passage[];
   /** Who wrote the character that is now at `index`; undefined for text that is not in a batch yet. */
   authorAt(index: number): Promise<PastMoment | undefined>;

@@ -54,7 +54,7 @@ class PlainHistory implements PageHistory {
     return this.texts[count - 1] ?? '';
   }
   /** One change that covers everything that differs. */
-  #changes(from: number, to: number): readonly TextChange[] {
+  changes(from: number, to: number): readonly TextChange[] {
     const [before, after] = [this.textAt(from), this.textAt(to)];
     const shorter = Math.min(before.length, after.length);
     let start = 0;
@@ -84,7 +84,7 @@ class PlainHistory implements PageHistory {
     if (typeof to !== 'number' || from > to) return [];
     const before = this.textAt(from);
     const id = { replicaId: replica(0), counter: 0 };
-    return this.#changes(from, to).flatMap(change =>
+    return this.changes(from, to).flatMap(change =>
       passagesOf([
         { id, text: before.slice(0, change.from), was: true, is: true },
         { id, text: before.slice(change.from, change.to), was: true, is: false },

@@ -14,13 +14,15 @@ interface Traits {
   readonly isAnswerable: boolean;
   /** A list or table that is pasted or dropped on it adds items. */
   readonly takesLists: boolean;
+  /** Its parts are cards, not headings: links lead to them, and the changed ones are marked. */
+  readonly hasCards: boolean;
 }
 
 const traits = {
-  page: { isAnswerable: false, takesLists: false },
-  board: { isAnswerable: false, takesLists: true },
-  poll: { isAnswerable: true, takesLists: true },
-  bookings: { isAnswerable: true, takesLists: true },
+  page: { isAnswerable: false, takesLists: false, hasCards: false },
+  board: { isAnswerable: false, takesLists: true, hasCards: true },
+  poll: { isAnswerable: true, takesLists: true, hasCards: false },
+  bookings: { isAnswerable: true, takesLists: true, hasCards: false },
 } as const satisfies Record<DocumentKind, Traits>;
 
 type KindWith<Trait extends keyof Traits> = {
@@ -37,5 +39,6 @@ export const isKnownKind = (kind: unknown): kind is DocumentKind => knownKinds.i
 export const isAnswerableKind = (kind: unknown): kind is AnswerableKind =>
   isKnownKind(kind) && traits[kind].isAnswerable;
 export const isListKind = (kind: unknown): kind is ListKind => isKnownKind(kind) && traits[kind].takesLists;
+export const hasCards = (kind: unknown): boolean => isKnownKind(kind) && traits[kind].hasCards;
 export const isGuestLinkKind = (kind: unknown): kind is GuestLinkKind =>
   kind === 'page' || isAnswerableKind(kind);

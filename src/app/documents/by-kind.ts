@@ -12,9 +12,6 @@ export const documentKinds = knownKinds.toSorted((a, b) => kinds[a].order - kind
 export const iconOf = (kind: DocumentKind | 'unknown'): IconName =>
   kind === 'unknown' ? 'unknown' : kinds[kind].icon;
 
-export const hasCards = (kind: DocumentKind | 'unknown' | undefined): boolean =>
-  kind !== undefined && kind !== 'unknown' && kinds[kind].hasCards === true;
-
 /** Undefined for a kind that this version does not know. */
 export const contentOf = async (kind: DocumentKind | 'unknown'): Promise<Content | undefined> =>
   kind === 'unknown' ? undefined : kinds[kind].content();

@@ -28,8 +28,6 @@ export interface Kind {
   readonly storedUntitled: string;
   /** A spreadsheet can show it: `asTables` of its content. */
   readonly hasRows: boolean;
-  /** Its parts are cards, not headings: links lead to them, and the changed ones are marked. */
-  readonly hasCards?: boolean;
   /** It needs the width: in a narrow window People closes for it. */
   readonly isWide?: boolean;
   readonly content: () => Promise<Content>;

@@ -1,11 +1,11 @@
 /** What `[[` offers in pages, notes and comments: documents, cards, headings after a `#`, and a new page. */
+import { hasCards } from '../../base/document-kinds.ts';
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
 import { containsWords, fold } from '../../base/text-match.ts';
 import { escapeInline } from '../../space/pages/escape.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { foldersAbove } from '../../workspace/model/folder-path.ts';
 import { moveInto } from '../../workspace/model/folders.ts';
-import { hasCards } from '../documents/by-kind.ts';
 import { addressOfTarget } from './address.ts';
 import { linkStrings } from './strings.ts';
 import { cardsIn, entriesOf, headingsIn, titleOfEntry, type LinkSession } from './targets.ts';

@@ -1,4 +1,5 @@
 /** Finds the documents, headings and cards that links lead to, and the links that lead to them. */
+import { hasCards } from '../../base/document-kinds.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import { boardTree } from '../../workspace/model/board.ts';
@@ -7,7 +8,6 @@ import { foldersAbove } from '../../workspace/model/folder-path.ts';
 import { Note } from '../../workspace/model/notes.ts';
 import { titleOfPage } from '../../workspace/model/titles.ts';
 import { headingLike, headingsOf, slugOf, type Heading } from '../../workspace/text/headings.ts';
-import { hasCards } from '../documents/by-kind.ts';
 import { anchorFrom, anchorValue } from '../session/stored-anchor.ts';
 import { linkStrings } from './strings.ts';
 import { documentHref, parseRoute } from '../session/route.ts';

@@ -8,7 +8,6 @@ export const board = {
   icon: 'board',
   storedUntitled: 'Untitled board',
   hasRows: true,
-  hasCards: true,
   isWide: true,
   content: () => import('./content.ts'),
   screen: () => import('./screen.ts'),

@@ -5,13 +5,13 @@
 import { LitElement, css, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { EditorView } from '@codemirror/view';
+import { hasCards } from '../../../base/document-kinds.ts';
 import type { DocumentId } from '../../../base/ids.ts';
 import type { Passage } from '../../../crdt/text/passages.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { Following } from '../../../ui/following.ts';
 import { whenOf } from '../../../ui/format.ts';
 import { whenLoaded } from '../../chunks.ts';
-import { hasCards } from '../../documents/by-kind.ts';
 import type { ListedDocument } from '../../documents/documents-controller.ts';
 import { newsOf } from '../news.ts';
 import type { DocumentElement } from '../../documents/kind.ts';

@@ -64,6 +64,9 @@ function marksLine(text: Text, { from, to, insert }: TextChange): boolean {
   )
     return false;
   const [rest = ''] = text.slice(to, to + marksUnitsMax).split('\n');
+  const old = text.slice(from, to);
+  // An item that becomes a paragraph gets an empty line above it in place of its marks.
+  if (insert === '\n') return rest !== '' && old !== '' && old === prefixOf(old + rest);
   return rest !== '' && insert.length <= prefixOf(insert + rest).length;
 }
 
@@ -88,7 +91,8 @@ export function applyChanges(transaction: TextTransaction, changes: readonly Tex
       transaction.replace(from, to);
       transaction.insertBefore(from, insert);
     } else if (marksLine(text, { from, to, insert })) {
-      const next = transaction.idAt(from);
+      // Among the old marks, they also stay apart from a line that someone inserts above meanwhile.
+      const next = transaction.idAt(Math.max(from, to - 1));
       transaction.replace(from, to);
       transaction.insertBefore(from, insert, next);
     } else transaction.replace(from, to, insert);

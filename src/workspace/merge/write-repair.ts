@@ -67,9 +67,8 @@ export function writeRepair(
   page.transact(edit =>
     edit.untracked(() => {
       for (const { from, to, insert } of due(changesOf(repair), change => change.from))
-        // A separator is anchored to the text after it, so that what someone types on before it stays before
-        // it.
-        if (/^(?: $|\n)/.test(insert) && from < edit.text.length) edit.insertBefore(from, insert);
+        // Blanks are anchored to the text after them, so that what someone types on before them stays there.
+        if (/^(?: +$|\n)/.test(insert) && from < edit.text.length) edit.insertBefore(from, insert);
         else edit.replace(from, to, insert);
     }),
   );

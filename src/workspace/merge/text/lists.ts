@@ -9,6 +9,7 @@
 import { linesOf } from '../markup/lines.ts';
 import { listItemsAround, type ListItem } from '../markup/list-model.ts';
 import type { Roles } from '../markup/roles.ts';
+import { rootsIn } from './authored-roles.ts';
 import {
   after,
   areConcurrent,
@@ -24,19 +25,24 @@ import {
 
 interface Item {
   readonly item: ListItem;
-  /** Its bullet, or the full stop after its number, which identifies it in every view. */
+  /** Its bullet, or the full stop after its number. That or its first letter identifies it in every view. */
   readonly stop: Char | undefined;
+  readonly letters: readonly Char[];
+  /** The position of its line, with the blanks that are about to go. */
+  readonly from: number;
   readonly blanks: readonly Char[];
   readonly digits: readonly Char[];
 }
 
 const itemsIn = (view: readonly Char[]): Item[] =>
   listItemsAround(linesOf(textOf(view)), { from: 0, to: view.length }).map(item => {
-    const { quotes, indent, sign } = item.marks;
+    const { quotes, indent, sign, content } = item.marks;
     const signAt = item.line.from + quotes.length + indent.length;
     const stopAt = signAt + sign.length - 1;
     const blanks = view.slice(signAt - indent.length, signAt);
-    return { item, stop: view[stopAt], blanks, digits: view.slice(signAt, stopAt) };
+    const letters = view.slice(item.line.to - content.length, item.line.to);
+    const from = (view[item.line.from - 1]?.at ?? -1) + 1;
+    return { item, stop: view[stopAt], letters, from, blanks, digits: view.slice(signAt, stopAt) };
   });
 
 /**
@@ -83,6 +89,7 @@ interface Columns {
 export function repairLists(chars: readonly Char[], roles: Roles, repair: Repair): void {
   const tips = tipsOf(chars, roles);
   if (tips.length === 0) return;
+  const rootOf = rootsIn(chars);
   const views = tips.flatMap(tip => itemsIn(viewOf(chars, after(tip))));
   const base = itemsIn(viewOf(chars, edit => tips.every(tip => after(tip)(edit))));
   // An item is indented at most once for a round, so this converges whatever other repairs take away.
@@ -92,16 +99,18 @@ export function repairLists(chars: readonly Char[], roles: Roles, repair: Repair
   /** The last item and its ancestors, outermost first. */
   let open: Columns[] = [];
   for (const one of itemsIn(staying(chars, repair))) {
-    const { item, stop, blanks, digits } = one;
-    const seen = views.filter(other => other.stop === stop).map(other => other.item);
+    const { item, stop, letters, from, blanks, digits } = one;
+    const isSame = (other: Item): boolean =>
+      rootOf(other.stop) === rootOf(stop) || other.letters.some(char => rootOf(char) === rootOf(letters[0]));
+    const seen = views.filter(isSame).map(other => other.item);
     if (!item.parent && !item.previous) open = [];
     // A depth that someone changed counts before the old one.
-    const oldDepth = base.find(other => other.stop === stop)?.item.depth;
+    const oldDepth = base.find(isSame)?.item.depth;
     const changed = seen.map(({ depth }) => depth).filter(depth => depth !== oldDepth);
     const depths = changed.length > 0 ? changed : [oldDepth ?? item.depth];
     const drawnDepth = open.filter(({ inner }) => inner <= item.indent).length;
     const signAt = (digits[0] ?? stop)?.at ?? 0;
-    const wasIndented = indented.some(({ at }) => (blanks[0]?.at ?? signAt) <= at && at <= signAt);
+    const wasIndented = indented.some(({ at }) => from <= at && at <= signAt);
     const deepest = Math.min(wasIndented ? drawnDepth : open.length, Math.max(...depths));
     const depth = depths.includes(drawnDepth) ? drawnDepth : deepest;
     const indent = depth === drawnDepth ? item.indent : (open[depth - 1]?.inner ?? open[0]?.indent ?? 0);

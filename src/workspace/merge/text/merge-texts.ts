@@ -85,16 +85,14 @@ function examine(
   const roles = authoredRoles(chars);
   // Two copies of one stored note are not two people's lines: `Note` makes one of them.
   const hasDuplicate = chars.some(({ id, insertedBy }) => insertedBy && duplicates.has(keyOf(id)));
-  const starts = hasDuplicate ? new Map<Char, string>() : lineStartsIn(chars, roles);
+  const starts = hasDuplicate ? new Set<Char>() : lineStartsIn(chars, roles);
   const typeOf = new Map(chars.map(char => [char.id, roles.get(char)?.type]));
   // A competing version includes its escapes and paired delimiters, but no markup that begins a block.
   const isInline = ({ id }: Char): boolean => !/prefix|rule|fence/.test(typeOf.get(id) ?? '');
   const inline = recent.filter(isInline);
   const marks = new Set(inline.filter(({ id }) => typeOf.get(id) === 'open' || typeOf.get(id) === 'close'));
   const inlineStarts = new Set(
-    [...starts.keys()].flatMap(
-      start => inline.find(({ at, isShown }) => isShown && at >= start.at)?.at ?? [],
-    ),
+    [...starts].flatMap(start => inline.find(({ at, isShown }) => isShown && at >= start.at)?.at ?? []),
   );
   // The insertion of a typo or of a copy may be older than the recent edits.
   const idsOf = (test: (char: Char) => boolean) => new Set(chars.filter(test).map(({ id }) => id));

@@ -242,14 +242,11 @@ class Follower {
       end: { id: last.id, assoc: -1 },
     })) {
       const open = carries.at(-1)?.anchor === anchor ? carries.at(-1) : undefined;
-      // The restorer had added words where this line was begun.
-      if (
-        open &&
-        own.has(char) &&
-        isBreak(this.#text, open.chars[0]) &&
-        areConcurrent(char.insertedBy, open.chars[0]?.insertedBy)
-      )
-        open.side = 'line-end';
+      const [start] = open?.chars ?? [];
+      // A line that was begun at another's end goes behind the words that the restorer has added there.
+      const endsLine =
+        isBreak(this.#text, currentOf(char)) || areConcurrent(char.insertedBy, start?.insertedBy);
+      if (open && own.has(char) && isBreak(this.#text, start) && endsLine) open.side = 'line-end';
       if (own.has(char)) anchor = currentOf(char);
       else if (!char.isShown || char.source || !isUnseen(char.insertedBy) || this.#claimed.has(char))
         continue;

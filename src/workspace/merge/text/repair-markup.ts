@@ -4,9 +4,10 @@
  * line.
  */
 import { changesTo, restoreMarkup } from '../markup/restore.ts';
-import { assign, runsOf, spanOf, textOf, unitsOf } from '../markup/roles.ts';
+import { runsOf, spanOf, textOf, unitsOf } from '../markup/roles.ts';
 import type { Roles, Span, Unit } from '../markup/roles.ts';
-import { ownPrefixes, repeatedBreaks } from './own-lines.ts';
+import { repeatedBreaks } from './own-lines.ts';
+import { withOwnMarks } from './own-marks.ts';
 import { after, areConcurrent, isIn, shownOf, type Char, type Repair } from './weave.ts';
 
 const editOf = (unit: Unit | undefined) => (unit as Partial<Char> | undefined)?.insertedBy;
@@ -67,39 +68,29 @@ function noteLostLinks(
 export function repairMarkup(
   chars: readonly Char[],
   roles: Roles,
-  starts: Map<Char, string>,
+  starts: ReadonlySet<Char>,
   leaving: ReadonlySet<number>,
   repair: Repair,
 ): void {
   const shown = shownOf(chars);
   const from = shown[0]?.at;
   if (from === undefined) return;
-  const planned = (at: number): Unit[] => {
-    const units = unitsOf(repair.inserted.get(at) ?? '');
+  const planned = (at: number, isStart = false): Unit[] => {
+    const units = unitsOf((isStart ? '\n' : '') + (repair.inserted.get(at) ?? ''));
     repair.inserted.delete(at);
     return units;
   };
-  const { added, dropped } = ownPrefixes(chars, roles, starts, leaving);
-  const breakBefore = (char: Char): Unit[] => [
-    ...unitsOf(starts.has(char) ? '\n' : ''),
-    ...assign(roles, {
-      type: 'prefix',
-      units: unitsOf(added.get(char) ?? starts.get(char) ?? ''),
-      isInert: false,
-    }),
-  ];
   const deleted = new Set([
     ...chars.filter(({ isShown, at }) => !isShown || leaving.has(at) || repair.deleted.has(at)),
     ...orphanedPrefixes(chars, roles),
-    ...dropped,
     ...repeatedBreaks(chars, roles),
   ]);
   const units = [
-    ...chars.flatMap(char => (char.isShown ? [...breakBefore(char), ...planned(char.at), char] : char)),
+    ...chars.flatMap(char => (char.isShown ? [...planned(char.at, starts.has(char)), char] : char)),
     ...planned(from + shown.length),
   ];
   const splitPairs = pairsAcrossLines(shown, roles);
-  const restored = restoreMarkup({ units, deleted, roles, survives });
+  const restored = withOwnMarks(restoreMarkup({ units, deleted, roles, survives }), chars, roles);
   noteLostLinks(shown, roles, restored, repair);
   for (const change of changesTo(shown, restored, from)) {
     for (const [open, close] of splitPairs)

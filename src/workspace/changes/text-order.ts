@@ -76,13 +76,15 @@ function runEnd(cells: readonly Cell[], from: number): number {
 const isOfOneKind = (deleted: readonly Cell[]): boolean =>
   new Set(deleted.map(({ addedAt, addedBy }) => addedAt >= 0 && addedBy.size === 0)).size === 1;
 
-/** `places`: for each cell that has moved, the character after which it is restored. */
-export function withReplacements(
-  cells: readonly Cell[],
-  isTaken: IsTaken,
-): { cells: Cell[]; places: Map<Cell, OpId> } {
+export interface Ordered {
+  readonly cells: readonly Cell[];
+  /** For each cell that has moved, the character after which it is restored. */
+  readonly places: ReadonlyMap<Cell, OpId>;
+}
+
+export function withReplacements({ cells, places: known }: Ordered, isTaken: IsTaken): Ordered {
   const ordered: Cell[] = [];
-  const places = new Map<Cell, OpId>();
+  const places = new Map(known);
   /** Those of runs that cannot move. What others deleted among them still can. */
   const fixed = new Set<Cell>();
   for (let from = 0; from < cells.length;) {

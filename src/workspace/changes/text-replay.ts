@@ -21,7 +21,8 @@ import type { MarkEdit, TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { positionOfCharacter } from '../../space/tables/labels.ts';
 import { isUndone, type Origin, type Role } from './origins.ts';
-import { createdAt, withReplacements } from './text-order.ts';
+import { createdAt, withReplacements, type Ordered } from './text-order.ts';
+import { TextSlots } from './text-slots.ts';
 import { judgeSpots, type Cell, type Verdict } from './text-spots.ts';
 
 /** One UTF-16 unit, under its latest id. Its `text` is empty until its first insertion has been replayed. */
@@ -144,6 +145,7 @@ export class TextReplay {
 
   /** The ends of all deletions of another person's text. */
   readonly #taken: OpId[] = [];
+  readonly #slots = new TextSlots(id => this.#current(id));
 
   constructor(text: Text) {
     this.#text = text;
@@ -184,6 +186,7 @@ export class TextReplay {
 
   /** Second pass: all edits, in the order of delivery. */
   replay(op: TextOp, origin: Origin): void {
+    this.#slots.note(op, origin);
     this.#hasBegun ||= isUndone(origin);
     this.#revertsUndo ||= origin.role === 'requested' && origin.isTakeBack !== undefined;
     const time = this.#hasBegun && origin.role === 'kept' ? origin.time : -1;
@@ -279,7 +282,7 @@ export class TextReplay {
   }
 
   /** In the order of `withReplacements`, which also has to see what was deleted before the undone edits. */
-  #orderedCells(): ReturnType<typeof withReplacements> {
+  #orderedCells(): Ordered {
     const taken = new Map(this.#taken.map(id => this.#current(id)).map(id => [opKey(id), id]));
     const cut = new Set(this.#cuts.map(({ id }) => opKey(this.#current(id))));
     const earlier = new Set(
@@ -291,7 +294,8 @@ export class TextReplay {
     );
     // Only the latest undo is reverted, so there is no other order that would have to give the same text.
     const isTaken = ({ id }: Cell): boolean => !this.#revertsUndo && taken.has(opKey(id));
-    const { cells, places } = withReplacements(this.#cells([...earlier]), isTaken);
+    const slots = this.#slots.gather(this.#cells([...earlier]));
+    const { cells, places } = withReplacements(slots, isTaken);
     return { cells: cells.filter(cell => !earlier.has(cell)), places };
   }
 

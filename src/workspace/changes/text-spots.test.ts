@@ -258,15 +258,15 @@ class Price {
 }
 
 const reaction = fc.constantFrom('about ', '~', ' €', '!', ' each');
-/** Each edit is a pupil's name, or what Ana writes. All type over the price in the same way: see the limits in SPEC.md. */
-const priceEdits = fc.record({
-  edits: fc.array(fc.oneof(reaction, fc.constantFrom('Kim', 'Noor')), { minLength: 1, maxLength: 7 }),
-  isBehind: fc.boolean(),
+/** Each edit is a pupil's name, or what Ana writes. A pupil's text lands before or behind what it replaces. */
+const priceEdits = fc.array(fc.tuple(fc.oneof(reaction, fc.constantFrom('Kim', 'Noor')), fc.boolean()), {
+  minLength: 1,
+  maxLength: 7,
 });
-function priceAfter({ edits, isBehind }: { edits: readonly string[]; isBehind: boolean }) {
+function priceAfter(edits: readonly (readonly [edit: string, isBehind: boolean])[]) {
   const price = new Price();
   const deeds = [{ author: 'Ana', value: '120' }];
-  for (const [at, edit] of edits.entries()) {
+  for (const [at, [edit, isBehind]] of edits.entries()) {
     if (edit !== 'Kim' && edit !== 'Noor') price.writeBeside(edit);
     else {
       const value = String(2010 + 10 * at);

@@ -257,9 +257,6 @@ class Mischief {
   async #undo(culprits: readonly VirtualDevice[]): Promise<void> {
     const teacher = this.#teacher;
     this.story.push(`Ana undoes ${culprits.map(({ name }) => name).join(' and ')}`);
-    // A limit in changes/SPEC.md: a word that is undone again may lose its place among others' additions.
-    if (this.counts.takeBackChecks !== undefined)
-      for (const spot of this.#deeds.keys()) if (spot instanceof PriceSpot) this.#deeds.delete(spot);
     const before = new Map(
       [...this.#deeds].map(([spot, deeds]) => [spot, [spot.read(teacher), deeds.length] as const]),
     );

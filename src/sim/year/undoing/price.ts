@@ -17,7 +17,6 @@ export class PriceSpot implements Spot {
   readonly subjects = [pricesId];
   #before = head;
   #after = tail;
-  #typesBehind: boolean | undefined;
 
   constructor(founder: VirtualDevice) {
     const { catalogue, pageOf } = sessionOf(founder);
@@ -35,12 +34,12 @@ export class PriceSpot implements Spot {
     const page = sessionOf(device).pageOf(pricesId);
     const from = this.#before.length;
     const to = page.text().length - this.#after.length;
-    // New text lands before or behind what it replaces. The first edit chooses for all: see the limits in changes/SPEC.md.
-    this.#typesBehind ??= choice % 2 === 1;
+    // New text lands before or behind what it replaces.
+    const typesBehind = choice % 2 === 1;
     page.transact(transaction => {
       const last = transaction.idAt(to - 1);
-      transaction.replace(from, to, this.#typesBehind ? '' : fresh);
-      if (this.#typesBehind) transaction.insertBehind(from, fresh, last);
+      transaction.replace(from, to, typesBehind ? '' : fresh);
+      if (typesBehind) transaction.insertBehind(from, fresh, last);
     });
     return 'types over';
   }

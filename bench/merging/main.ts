@@ -50,7 +50,10 @@ interface InPage {
   runSeed(engine: Engine, kind: StoryKind, seed: number): Promise<Verdict & { readonly story: string }>;
 }
 
-/** Prints each damaged story. Peerloom's lost words and diverging copies make the result wrong, whatever the rate. */
+/**
+ * Prints each damaged story. Whatever the rate, Peerloom's result is wrong after a lost word, diverging copies, or
+ * a damaged meeting that Review does not list.
+ */
 async function measure(page: Page, url: string, engine: Engine, kind: StoryKind): Promise<Row> {
   const count = stories ?? kinds[kind].stories;
   const subject = {
@@ -59,23 +62,39 @@ async function measure(page: Page, url: string, engine: Engine, kind: StoryKind)
     library: libraries[engine],
   };
   let damaged = 0;
+  let listed = 0;
+  let reviewed = 0;
   let failed: string | undefined;
   for (let seed = from; seed < from + count; seed++) {
     if ((seed - from) % storiesPerPage === 0) await page.goto(url);
     const verdict = await page
       .evaluate(args => (globalThis as unknown as InPage).runSeed(...args), [engine, kind, seed] as const)
-      .catch((error: unknown) => ({ story: '', page: '', damage: [`error: ${errorMessage(error)}`] }));
+      .catch((error: unknown) => ({
+        story: '',
+        page: '',
+        damage: [`error: ${errorMessage(error)}`],
+        hasReview: false,
+        isListed: false,
+      }));
+    if (verdict.hasReview) reviewed++;
     if (verdict.damage.length === 0) continue;
     damaged++;
+    if (verdict.isListed) listed++;
+    const unlisted = engine === 'peerloom' && !verdict.isListed ? ' (not in Review)' : '';
     process.stderr.write(
-      `${engine} ${kind} ${seed}: ${verdict.damage.join('; ')}\n  ${verdict.story}\n  ${verdict.page}\n`,
+      `${engine} ${kind} ${seed}${unlisted}: ${verdict.damage.join('; ')}\n  ${verdict.story}\n  ${verdict.page}\n`,
     );
     const bug = verdict.damage.find(one =>
       (engine === 'peerloom' ? /^(?:error|lost|diverged)/ : /^error/).test(one),
     );
     if (bug !== undefined) failed ??= `seed ${seed}: ${bug}`;
+    if (unlisted !== '' && kind === 'meetings') failed ??= `seed ${seed}: its damage is not in Review`;
   }
   process.stderr.write(`${engine} ${kind}: ${damaged} of ${count} damaged\n`);
+  if (engine === 'peerloom')
+    process.stderr.write(
+      `  Review lists ${listed} of those ${damaged}, and has an entry after ${reviewed} of all ${count}\n`,
+    );
   return rowOf({ ...subject, unit: 'percent' }, [(100 * damaged) / count], failed);
 }
 

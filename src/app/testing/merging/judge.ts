@@ -4,7 +4,7 @@
  * broken, has run into another, or has a kind or depth that nobody gave it. Which of two intentions wins is
  * no damage, nor is a lost style.
  */
-import { tokensOf, wordsOf, type Page, type PageLine } from './page.ts';
+import { indexOfWord, tokensOf, wordsOf, type Page, type PageLine } from './page.ts';
 
 const traitNames = ['kind', 'depth', 'isTicked', 'column', 'row'] as const;
 type TraitName = (typeof traitNames)[number];
@@ -169,6 +169,18 @@ export class Judge {
       damage.push(`reordered ${text}`);
     return damage;
   }
+}
+
+/** Whether Review quotes a word of each damaged line, or of one of the two lines on either side. */
+export function isListed(page: Page, damage: readonly string[], review: string): boolean {
+  const isQuoted = (line: PageLine): boolean => wordsOf(line).some(word => indexOfWord(review, word) >= 0);
+  const isAbout = (fault: string, line: PageLine): boolean =>
+    fault.startsWith('a list')
+      ? fault === `a list starts at ${String(line.start)}`
+      : wordsOf(line).some(word => indexOfWord(fault.replace(/ has .*/, ''), word) >= 0);
+  return damage.every(fault =>
+    page.some((line, n) => isAbout(fault, line) && page.slice(Math.max(0, n - 2), n + 3).some(isQuoted)),
+  );
 }
 
 /** Whether someone gave the line this trait, or it follows from what they did. */

@@ -1,5 +1,5 @@
 /** Runs a story on any engine, through its editor's own commands, and has the result judged. */
-import { Judge, Line } from './judge.ts';
+import { isListed, Judge, Line } from './judge.ts';
 import { describePage, indexOfWord, isItem, wordsOf, type Page, type PageLine } from './page.ts';
 import type { Step, Story } from './stories.ts';
 
@@ -279,6 +279,9 @@ async function perform(engine: Engine, person: number, step: Step, judge: Judge)
 export interface Verdict {
   readonly damage: readonly string[];
   readonly page: string;
+  /** Review has any entry, and it points to all of the damage. */
+  readonly hasReview: boolean;
+  readonly isListed: boolean;
 }
 
 export async function runStory(open: OpenEngine, { text, apart, afterwards }: Story): Promise<Verdict> {
@@ -295,9 +298,16 @@ export async function runStory(open: OpenEngine, { text, apart, afterwards }: St
       await engine.merge();
     }
     const pages = editors.map(editor => editor.page());
-    const damage = judge.damageIn(pages[0] ?? [], editors.map(editor => editor.review()).join(' '));
+    const [page = []] = pages;
+    const review = editors.map(editor => editor.review()).join(' ');
+    const damage = judge.damageIn(page, review);
     if (new Set(pages.map(describePage)).size > 1) damage.push('diverged');
-    return { damage, page: describePage(pages[0] ?? []) };
+    return {
+      damage,
+      page: describePage(page),
+      hasReview: review.trim() !== '',
+      isListed: isListed(page, damage, review),
+    };
   } finally {
     await engine.close();
   }

@@ -28,6 +28,8 @@ interface Item {
   /** Its bullet, or the full stop after its number. That or its first letter identifies it in every view. */
   readonly stop: Char | undefined;
   readonly letters: readonly Char[];
+  /** The line above it has moved there. */
+  readonly isBelowMoved: boolean;
   /** The position of its line, with the blanks that are about to go. */
   readonly from: number;
   readonly blanks: readonly Char[];
@@ -42,7 +44,18 @@ const itemsIn = (view: readonly Char[]): Item[] =>
     const blanks = view.slice(signAt - indent.length, signAt);
     const letters = view.slice(item.line.to - content.length, item.line.to);
     const from = (view[item.line.from - 1]?.at ?? -1) + 1;
-    return { item, stop: view[stopAt], letters, from, blanks, digits: view.slice(signAt, stopAt) };
+    const isBelowMoved = view
+      .slice(Math.max(0, item.line.from - 4), item.line.from)
+      .some(({ isMoved }) => isMoved);
+    return {
+      item,
+      isBelowMoved,
+      stop: view[stopAt],
+      letters,
+      from,
+      blanks,
+      digits: view.slice(signAt, stopAt),
+    };
   });
 
 /**
@@ -60,7 +73,9 @@ function tipsOf(chars: readonly Char[], roles: Roles): Edit[] {
   return [...new Map(round?.map(edit => [edit.clock.chain, edit])).values()];
 }
 
-function keepStart({ item, digits }: Item, seen: readonly ListItem[], repair: Repair): void {
+function keepStart({ item, digits }: Item, views: readonly Item[], repair: Repair): void {
+  // Nobody saw a list begin below a paragraph that has moved there.
+  const seen = views.filter(one => !one.isBelowMoved || one.item.index > 0).map(one => one.item);
   // Directly below another kind of list, Markdown begins a numbered one only with 1.
   const starts = item.previous?.to === item.line.from - 1 ? [1] : seen.map(({ list }) => list.start);
   if (digits.length > 0 && item.index === 0 && starts.length > 0 && !starts.includes(item.list.start))
@@ -106,7 +121,9 @@ export function repairLists(chars: readonly Char[], roles: Roles, repair: Repair
     if (!item.parent && !item.previous) open = [];
     // A depth that someone changed counts before the old one.
     const oldDepth = base.find(isSame)?.item.depth;
-    const changed = seen.map(({ depth }) => depth).filter(depth => depth !== oldDepth);
+    // An item that has moved away from its parent is indented in vain, which nobody has chosen.
+    const chosen = seen.filter(({ depth, indent }) => depth > 0 || indent === 0);
+    const changed = chosen.map(({ depth }) => depth).filter(depth => depth !== oldDepth);
     const depths = changed.length > 0 ? changed : [oldDepth ?? item.depth];
     const drawnDepth = open.filter(({ inner }) => inner <= item.indent).length;
     const signAt = (digits[0] ?? stop)?.at ?? 0;
@@ -116,7 +133,7 @@ export function repairLists(chars: readonly Char[], roles: Roles, repair: Repair
     const indent = depth === drawnDepth ? item.indent : (open[depth - 1]?.inner ?? open[0]?.indent ?? 0);
     if (indent > item.indent) repair.insert(signAt, ' '.repeat(indent - item.indent));
     else if (indent < item.indent) repair.delete(blanks.slice(indent));
-    keepStart(one, seen, repair);
+    keepStart(one, views.filter(isSame), repair);
     open = [...open.slice(0, depth), { indent, inner: item.inner + indent - item.indent }];
   }
 }

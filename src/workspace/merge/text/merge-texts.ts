@@ -19,6 +19,7 @@ import { isRow } from '../markup/layout.ts';
 import { runsOf } from '../markup/roles.ts';
 import { authoredRoles } from './authored-roles.ts';
 import { quoteWholeWords } from './corrected-cells.ts';
+import { crossedLines } from './crossed-lines.ts';
 import { followMoves, type Followed } from './moved-text.ts';
 import { isReadingInserts } from './older-inserts.ts';
 import { lineStartsIn } from './own-lines.ts';
@@ -109,6 +110,7 @@ function examine(
   deleteRepeatedMarks(chars, repair);
   repairMarkup(chars, roles, starts, leaving, repair);
   repairLists(chars, roles, repair);
+  repair.rivals.push(...crossedLines({ chars, recent }, roles));
   return found;
 }
 
@@ -191,6 +193,11 @@ export function mergeTexts(
         hasMoves(text) || roundsOf(edits).flat().some(isUndo) ? followMoves(text, historyOf(id)) : [];
       const rewrite = unmoved(followed);
       const weaves = weavesOf(text, rewrite(edits), () => rewrite(historyOf(id)), replica);
+      const moved = new Set(
+        followed.flatMap(({ chars }) => chars).flatMap(({ family }) => family.map(one => keyOf(one.id))),
+      );
+      for (const char of moved.size > 0 ? (weaves ?? []).flatMap(({ chars }) => chars) : [])
+        char.isMoved = moved.has(keyOf(char.id));
       return { id, weaves, moves: followed.filter(one => positionsOf(one).length > 0) };
     });
   if (texts.some(({ weaves }) => weaves === undefined)) return 'not-ready';

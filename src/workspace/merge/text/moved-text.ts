@@ -7,6 +7,7 @@
  * behind the copy of the character that it followed. Of two copies of a line the later stays. The other
  * repairs then read the line as if it had never moved (unmoved-edits.ts).
  */
+import type { OpId } from '../../../crdt/context.ts';
 import { comparePoints, nextPoint, pointOf, positionOf } from '../../../crdt/text/points.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import type { Extent, MovedLine } from '../../../space/pages/moves.ts';
@@ -14,13 +15,14 @@ import { runsOf } from '../markup/roles.ts';
 import { bestOf, isMeant, isMovedBy, Lineage, movesIn, surplusOf } from './lineage.ts';
 import type { Instance, LoggedMove } from './lineage.ts';
 import { after, areConcurrent, editsOf, isUndo, roundsOf, shownOf, type Edit } from './weave.ts';
-import { prefixOf } from '../../text/line-marks.ts';
 
 export interface Carry {
   /** The visible characters to move, in text order. They go to this `side` of `anchor`. */
   readonly chars: readonly Instance[];
   readonly anchor: Instance;
   readonly side: 'line-start' | 'before' | 'behind' | 'line-end';
+  /** The break that ended the moved line. It still does if someone has deleted it with a neighbour. */
+  readonly end?: OpId | null;
 }
 
 /** The repair for one position that a line has moved away from, and at which someone else has edited. */
@@ -107,11 +109,16 @@ class Follower {
       [...writers].some(writer => writer === undefined || after(edit)(writer)) && !left.some(after(edit));
     const families = new Set([...own].map(({ family }) => family));
     const chars: Instance[] = [];
-    for (const char of this.#charsIn(extent)) {
+    const inside = this.#charsIn(extent);
+    const line = new Set([...inside, ...this.#breaksOf(extent)]);
+    for (const char of inside) {
       const { source, insertedBy, id } = char;
       // The mover's undo brings the line back here, and adds nothing to it.
       const isBack = families.has(char.family) && left.some(({ replicaId }) => replicaId === id.replicaId);
-      if (!own.has(char) && (isBack || this.#claimed.has(char))) continue;
+      // An undo brings several lines back as one piece, which stands in the first of them.
+      const isNeighbour =
+        source !== undefined && char.rank === 0 && insertedBy?.isAutomatic === false && !line.has(source);
+      if (!own.has(char) && (isBack || isNeighbour || this.#claimed.has(char))) continue;
       // An undo reverts an edit, and so belongs where that was made.
       const edit = source && insertedBy && isUndo(insertedBy) ? undoneBy(source, insertedBy) : insertedBy;
       const last = chars.findLast(({ isShown }) => isShown);
@@ -146,7 +153,7 @@ class Follower {
       if (anchor === undefined) return [];
       if (behind) {
         const side = behind === seen.at(-1) && endsLine(to) ? 'line-end' : 'behind';
-        return [{ chars: run, anchor: currentOf(anchor), side }];
+        return [{ chars: run, anchor: currentOf(anchor), side, end: to.end.id }];
       }
       // New lines above it stay where they were written.
       const side = startsLine(to) ? 'line-start' : 'before';
@@ -171,17 +178,11 @@ class Follower {
     const isContested = editsOf(chars).some(other => areConcurrent(other, edit));
     if (!isContested && written.length === 0 && ![...own].some(isFollowed)) return undefined;
 
+    // What was written into a line that has been deleted since stays where its author saw the line.
+    if (![...own].some(char => currentOf(char).isShown)) return undefined;
+
     const copies = pairs.map(({ copy }) => this.#lineage.of(copy));
-    // A join deletes the line's marks with the break before them. The move has parted the lines again.
-    const joins = (startsLine(from) ? (oldBreaks[0]?.deletedBy ?? []) : []).filter(
-      other => areConcurrent(other, edit) && [...own].at(-1)?.deletedBy.includes(other) === false,
-    );
-    const marks = new Set(
-      [...own].slice(0, prefixOf(copies.map(({ at }) => this.#text.slice(at, at + 1)).join('')).length),
-    );
-    const isJoined = (char: Instance): boolean =>
-      marks.has(char) && char.deletedBy.some(one => joins.includes(one));
-    const surplus = new Set(chars.filter(char => !isJoined(char)).flatMap(surplusOf));
+    const surplus = new Set(chars.flatMap(surplusOf));
     // Markup that only the copy has goes with the last of its characters.
     const added = copies.filter(({ source }) => !source);
     const isLeft = (char: Instance): boolean => char.isShown && !surplus.has(char);
@@ -202,7 +203,11 @@ class Follower {
     const madeRoom = ({ insertedBy }: Instance): boolean =>
       insertedBy?.replicaId === edit.replicaId && after(insertedBy)(cut ?? edit) && after(edit)(insertedBy);
     const overwritten = this.#charsIn(to).filter(char => madeRoom(char) && char.deletedBy.includes(edit));
-    const breaks = [...this.#breaksOf(to).filter(madeRoom), ...chars.filter(char => this.#isCarriedOn(char))];
+    // Everyone's view has the line between two breaks, also if the mover wrote those.
+    const isNew = ({ insertedBy }: Instance): boolean =>
+      editsOf(chars).some(one => areConcurrent(one, insertedBy));
+    const ownBreaks = this.#breaksOf(to).filter(char => madeRoom(char) || isNew(char));
+    const breaks = [...ownBreaks, ...chars.filter(char => this.#isCarriedOn(char))];
     return { surplus: [...surplus], carries, emptied, chars, breaks, overwritten };
   }
 
@@ -275,32 +280,6 @@ class Follower {
         }
       : undefined;
   }
-
-  /** What others wrote at the start of the line before which the copy was inserted. The merge may put it before the copy. */
-  displaced({ lines, edit }: LoggedMove): Followed | undefined {
-    const { to, chars: pairs = [] } = lines[0] ?? {};
-    const [first] = pairs;
-    const last = lines.at(-1)?.to.end.id;
-    if (!to || !startsLine(to) || !first || !last) return undefined;
-    const anchor = this.#lineage.of(last);
-    const chars = this.#charsIn({ start: to.start, end: { id: first.copy, assoc: 1 } }).filter(
-      char => areConcurrent(char.insertedBy, edit) && !this.#claimed.has(char) && char.rank === 0,
-    );
-    if (anchor.insertedBy !== edit || chars.length === 0) return undefined;
-    const shown = shownOf(chars);
-    const lastBreak = shown.findLastIndex(({ at }) => this.#text.slice(at, at + 1) === '\n');
-    const carried = shown
-      .slice(lastBreak + 1)
-      .filter(({ at }, n, all) => at + all.length - n === this.#lineage.of(first.copy).at);
-    const carries = anchor.isShown ? [{ chars: carried, anchor, side: 'behind' } as const] : [];
-    return {
-      surplus: [],
-      carries,
-      emptied: [],
-      chars: chars.filter(({ copiedBy }) => copiedBy.length > 0),
-      breaks: [],
-    };
-  }
 }
 
 const isBreak = (text: Text, char: Instance | undefined): boolean =>
@@ -338,10 +317,7 @@ export function followMoves(text: Text, edits: readonly Edit[]): Followed[] {
   };
   for (const move of moves)
     for (const line of move.lines) add(follower.source(line, move, ({ family }) => families.has(family)));
-  for (const move of moves) {
-    for (const line of move.lines) add(follower.loser(line));
-    add(follower.displaced(move));
-  }
+  for (const line of moves.flatMap(({ lines }) => lines)) add(follower.loser(line));
   for (const edit of restores)
     for (const copies of lineage.restoredBy(edit))
       for (const own of [copies.flatMap(({ source }) => source ?? []), copies])

@@ -40,6 +40,7 @@ export function withOwnMarks(
   const isPrefix = (unit: Unit): boolean => roles.get(unit)?.type === 'prefix';
   const isWord = (unit: Unit): boolean => !isBlank(unit) && !roles.has(unit);
   const lines = linesOf(restored);
+  const joins = new Set(chars.flatMap(({ text, deletedBy }) => (text === '\n' ? deletedBy : [])));
   const survivors = new Set(restored.filter(isWord).map(rootOf));
 
   /** The text before the index `at` as a version has it: its own line up to there, and then each line above. */
@@ -84,14 +85,16 @@ export function withOwnMarks(
     const tips = latestOf(edits);
     // Whoever has edited here after seeing all of it has decided. What a repair wrote is no word.
     const isRepaired = first.insertedBy?.isAutomatic === true && !isUndo(first.insertedBy);
-    if (tips.length < 2 || isRepaired || textOf(line).includes('|')) continue;
+    const isDecided = tips.length < 2 && (n === 0 || indexes.has(rootOf(lines[n - 1]?.at(-1))));
+    if (isDecided || isRepaired || textOf(line).includes('|')) continue;
 
     const words = own.flatMap(placesOf);
     const changes = edits.flatMap(edit => {
       const was = seenIn(words, other => other !== edit && after(edit)(other));
       const is = seenIn(words, after(edit));
-      // Bringing a line back chooses nothing.
-      if (!is || is.marks === was?.marks || (!was && isUndo(edit))) return [];
+      // Bringing a line back chooses nothing. Nor does a join that a move has parted again.
+      const isPassive = was ? is?.marks === '' && joins.has(edit) : isUndo(edit);
+      if (!is || is.marks === was?.marks || isPassive) return [];
       return { edit, marks: is.marks, isChoice: !was || kindOf(was.marks) !== kindOf(is.marks) };
     });
     const base = seenIn(words, () => false);
@@ -110,7 +113,7 @@ export function withOwnMarks(
       marksIn(lines[n] ?? []) === '' &&
       isBelowItem(linesOf(lines.slice(0, n).flat()).reverse())
     )
-      lines[n - 1]?.push(...unitsOf('\n'));
+      lines[n] = [...unitsOf('\n'), ...(lines[n] ?? [])];
   }
   return removeObstacles(lines.flat(), roles);
 }

@@ -8,7 +8,7 @@ import { runsOf, spanOf, textOf, unitsOf } from '../markup/roles.ts';
 import type { Roles, Span, Unit } from '../markup/roles.ts';
 import { repeatedBreaks } from './own-lines.ts';
 import { withOwnMarks } from './own-marks.ts';
-import { after, areConcurrent, isIn, shownOf, type Char, type Repair } from './weave.ts';
+import { shownOf, type Char, type Repair } from './weave.ts';
 
 const editOf = (unit: Unit | undefined) => (unit as Partial<Char> | undefined)?.insertedBy;
 
@@ -18,20 +18,6 @@ const editOf = (unit: Unit | undefined) => (unit as Partial<Char> | undefined)?.
  */
 const survives = ({ open, close }: Span): boolean =>
   editOf(open[0]) !== undefined && editOf(open[0]) === editOf(close[0]);
-
-/** Prefixes that were written while someone else deleted their whole line. */
-function orphanedPrefixes(chars: readonly Char[], roles: Roles): Char[] {
-  return chars.filter((char, at) => {
-    const edit = char.insertedBy;
-    if (!edit || !char.isShown || roles.get(char)?.type !== 'prefix') return false;
-    for (let n = at + 1, next = chars[n]; next; next = chars[++n]) {
-      if (next.isShown && !roles.has(next)) break;
-      if (next.text === '\n' && isIn(after(edit), next))
-        return next.deletedBy.some(other => areConcurrent(edit, other));
-    }
-    return false;
-  });
-}
 
 /** The positions of delimiters whose partner is on a later line, and of that partner. */
 const pairsAcrossLines = (shown: readonly Char[], roles: Roles): [number, number][] =>
@@ -82,7 +68,6 @@ export function repairMarkup(
   };
   const deleted = new Set([
     ...chars.filter(({ isShown, at }) => !isShown || leaving.has(at) || repair.deleted.has(at)),
-    ...orphanedPrefixes(chars, roles),
     ...repeatedBreaks(chars, roles),
   ]);
   const units = [

@@ -36,6 +36,8 @@ export interface Char {
   /** Undefined if it is older than all edits that are examined. */
   insertedBy?: Edit;
   readonly deletedBy: Edit[];
+  /** It is on a moved line, which the views of the mover's rivals had elsewhere (unmoved-edits.ts). */
+  isMoved?: boolean;
 }
 
 /**
@@ -130,7 +132,7 @@ export class Repair {
   readonly inserted = new Map<number, string>();
   /** Text that no longer fits anywhere, and goes to the Review panel instead. */
   readonly displaced: { readonly char: Char; readonly text: string }[] = [];
-  /** The first character of each concurrent replacement that is too long to offer as an alternative. */
+  /** Review points to their lines: those with rivals that are too long to compete, and crossed ones. */
   readonly rivals: Char[] = [];
   /** Positions on lines that are repaired together or not at all: those that a pair of delimiters spans. */
   readonly linkedLines: (readonly number[])[] = [];

@@ -38,12 +38,14 @@ function rangesOf({ text }: TextTransaction, chars: readonly Char[]): { from: nu
     .reverse();
 }
 
-function targetOf({ text }: TextTransaction, { anchor, side }: Carry): number {
+function targetOf({ text }: TextTransaction, { anchor, side, end }: Carry): number {
   const id = anchor.isShown ? (text.extras?.restores.current(anchor.id) ?? anchor.id) : anchor.id;
   const { at = 0, isShown = false } = positionOfCharacter(text, id) ?? {};
   if (side === 'before' || side === 'behind') return at + Number(side === 'behind' && isShown);
   const line = lineAt(text.toString(), at);
-  return side === 'line-start' ? line.from : line.to;
+  const endAt = (end && positionOfCharacter(text, end)?.at) ?? line.to;
+  if (side === 'line-start') return line.from;
+  return at < endAt && endAt < line.to ? endAt : line.to;
 }
 
 /**
@@ -73,10 +75,12 @@ function carry(edit: TextTransaction, one: Carry): void {
 
 function deleteEmptyLines(edit: TextTransaction, chars: readonly Char[]): void {
   const markdown = edit.text.toString();
-  const positions = new Set(chars.map(({ id }) => positionOfCharacter(edit.text, id)?.at ?? 0));
-  for (const at of [...positions].sort((a, b) => b - a)) {
+  const authors = new Map(chars.map(({ id }) => [positionOfCharacter(edit.text, id)?.at ?? 0, id.replicaId]));
+  for (const [at, author] of [...authors].sort(([a], [b]) => b - a)) {
     if (lineAt(markdown, at).text !== '' || edit.text.length === 0) continue;
-    const from = Math.min(at, edit.text.length - 1);
+    // A line takes the break that was written with it. After Enter and a paste, that is the one before it.
+    const isOwn = (side: 1 | -1): boolean => edit.text.relativePosition(at, side).id?.replicaId === author;
+    const from = Math.min(at - Number(isOwn(-1) && !isOwn(1)), edit.text.length - 1);
     edit.replace(from, from + 1);
   }
 }

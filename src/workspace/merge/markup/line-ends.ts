@@ -70,7 +70,7 @@ function* laterSiblingsOf(tree: RunTree, run: number, lineStart: number): Genera
 export function rejoinLineEnd(page: MergePage, ownId: ReplicaId | undefined, lineBreak: OpId): void {
   const text = page.crdt();
   const { tree } = text;
-  const position = positionOfCharacter(text, lineBreak);
+  const position = positionOfCharacter(text, text.extras?.restores.current(lineBreak) ?? lineBreak);
   if (position?.isShown !== true || lineBreak.replicaId === ownId) return;
   const lead =
     text

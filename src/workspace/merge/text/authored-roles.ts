@@ -86,14 +86,6 @@ export function originalsIn(chars: readonly Char[]): Map<Unit, Char> {
   return originals;
 }
 
-/** Returns a function that gives a character's first original, or else the character. */
-export function rootsIn(chars: readonly Char[]): (unit: Unit | undefined) => Unit | undefined {
-  // The map is in the order of delivery, so each original's root is known before its copy.
-  const roots = new Map<Unit | undefined, Unit>();
-  for (const [copy, original] of originalsIn(chars)) roots.set(copy, roots.get(original) ?? original);
-  return unit => roots.get(unit) ?? unit;
-}
-
 /**
  * Walks from `at` over the characters that a `Version` (one view of the text) shows, until `isEnd` says so.
  * Returns the last index.

@@ -88,6 +88,9 @@ export class Lineage {
     return instance;
   }
 
+  /** Equal for a character and all its copies. */
+  readonly familyOf = ({ id }: Char): unknown => this.#instances.get(opKey(id))?.family ?? id;
+
   /** The copies of each passage that `edit` has restored. Cells are left out: their labels identify them. */
   restoredBy({ ops }: Edit): Instance[][] {
     return ops.flatMap(op =>

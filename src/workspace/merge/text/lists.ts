@@ -9,27 +9,14 @@
 import { linesOf } from '../markup/lines.ts';
 import { listItemsAround, type ListItem } from '../markup/list-model.ts';
 import type { Roles } from '../markup/roles.ts';
-import { rootsIn } from './authored-roles.ts';
-import {
-  after,
-  areConcurrent,
-  editsOf,
-  isUndo,
-  roundsOf,
-  textOf,
-  viewOf,
-  type Char,
-  type Edit,
-  type Repair,
-} from './weave.ts';
+import type { Lineage } from './lineage.ts';
+import { after, areConcurrent, editsOf, isUndo, roundsOf, textOf, viewOf } from './weave.ts';
+import type { Char, Edit, Repair } from './weave.ts';
 
 interface Item {
   readonly item: ListItem;
-  /** Its bullet, or the full stop after its number. That or its first letter identifies it in every view. */
-  readonly stop: Char | undefined;
-  readonly letters: readonly Char[];
-  /** The line above it has moved there. */
-  readonly isBelowMoved: boolean;
+  /** Its bullet, or the full stop after its number, and then its text. */
+  readonly rest: readonly Char[];
   /** The position of its line, with the blanks that are about to go. */
   readonly from: number;
   readonly blanks: readonly Char[];
@@ -38,24 +25,13 @@ interface Item {
 
 const itemsIn = (view: readonly Char[]): Item[] =>
   listItemsAround(linesOf(textOf(view)), { from: 0, to: view.length }).map(item => {
-    const { quotes, indent, sign, content } = item.marks;
+    const { quotes, indent, sign } = item.marks;
     const signAt = item.line.from + quotes.length + indent.length;
     const stopAt = signAt + sign.length - 1;
     const blanks = view.slice(signAt - indent.length, signAt);
-    const letters = view.slice(item.line.to - content.length, item.line.to);
+    const rest = view.slice(stopAt, item.line.to);
     const from = (view[item.line.from - 1]?.at ?? -1) + 1;
-    const isBelowMoved = view
-      .slice(Math.max(0, item.line.from - 4), item.line.from)
-      .some(({ isMoved }) => isMoved);
-    return {
-      item,
-      isBelowMoved,
-      stop: view[stopAt],
-      letters,
-      from,
-      blanks,
-      digits: view.slice(signAt, stopAt),
-    };
+    return { item, rest, from, blanks, digits: view.slice(signAt, stopAt) };
   });
 
 /**
@@ -73,9 +49,7 @@ function tipsOf(chars: readonly Char[], roles: Roles): Edit[] {
   return [...new Map(round?.map(edit => [edit.clock.chain, edit])).values()];
 }
 
-function keepStart({ item, digits }: Item, views: readonly Item[], repair: Repair): void {
-  // Nobody saw a list begin below a paragraph that has moved there.
-  const seen = views.filter(one => !one.isBelowMoved || one.item.index > 0).map(one => one.item);
+function keepStart({ item, digits }: Item, seen: readonly ListItem[], repair: Repair): void {
   // Directly below another kind of list, Markdown begins a numbered one only with 1.
   const starts = item.previous?.to === item.line.from - 1 ? [1] : seen.map(({ list }) => list.start);
   if (digits.length > 0 && item.index === 0 && starts.length > 0 && !starts.includes(item.list.start))
@@ -101,10 +75,14 @@ interface Columns {
   readonly inner: number;
 }
 
-export function repairLists(chars: readonly Char[], roles: Roles, repair: Repair): void {
+export function repairLists(
+  chars: readonly Char[],
+  roles: Roles,
+  { familyOf }: Lineage,
+  repair: Repair,
+): void {
   const tips = tipsOf(chars, roles);
   if (tips.length === 0) return;
-  const rootOf = rootsIn(chars);
   const views = tips.flatMap(tip => itemsIn(viewOf(chars, after(tip))));
   const base = itemsIn(viewOf(chars, edit => tips.every(tip => after(tip)(edit))));
   // An item is indented at most once for a round, so this converges whatever other repairs take away.
@@ -114,26 +92,25 @@ export function repairLists(chars: readonly Char[], roles: Roles, repair: Repair
   /** The last item and its ancestors, outermost first. */
   let open: Columns[] = [];
   for (const one of itemsIn(staying(chars, repair))) {
-    const { item, stop, letters, from, blanks, digits } = one;
-    const isSame = (other: Item): boolean =>
-      rootOf(other.stop) === rootOf(stop) || other.letters.some(char => rootOf(char) === rootOf(letters[0]));
+    const { item, rest, from, blanks, digits } = one;
+    // Its sign or its last letter identifies it in every view.
+    const own = [rest[0], rest.at(-1)].flatMap(char => (char ? [familyOf(char)] : []));
+    const isSame = (other: Item): boolean => other.rest.some(char => own.includes(familyOf(char)));
     const seen = views.filter(isSame).map(other => other.item);
     if (!item.parent && !item.previous) open = [];
     // A depth that someone changed counts before the old one.
     const oldDepth = base.find(isSame)?.item.depth;
-    // An item that has moved away from its parent is indented in vain, which nobody has chosen.
-    const chosen = seen.filter(({ depth, indent }) => depth > 0 || indent === 0);
-    const changed = chosen.map(({ depth }) => depth).filter(depth => depth !== oldDepth);
+    const changed = seen.map(({ depth }) => depth).filter(depth => depth !== oldDepth);
     const depths = changed.length > 0 ? changed : [oldDepth ?? item.depth];
     const drawnDepth = open.filter(({ inner }) => inner <= item.indent).length;
-    const signAt = (digits[0] ?? stop)?.at ?? 0;
+    const signAt = (digits[0] ?? rest[0])?.at ?? 0;
     const wasIndented = indented.some(({ at }) => from <= at && at <= signAt);
     const deepest = Math.min(wasIndented ? drawnDepth : open.length, Math.max(...depths));
     const depth = depths.includes(drawnDepth) ? drawnDepth : deepest;
     const indent = depth === drawnDepth ? item.indent : (open[depth - 1]?.inner ?? open[0]?.indent ?? 0);
     if (indent > item.indent) repair.insert(signAt, ' '.repeat(indent - item.indent));
     else if (indent < item.indent) repair.delete(blanks.slice(indent));
-    keepStart(one, views.filter(isSame), repair);
+    keepStart(one, seen, repair);
     open = [...open.slice(0, depth), { indent, inner: item.inner + indent - item.indent }];
   }
 }

@@ -19,7 +19,8 @@ import { isRow } from '../markup/layout.ts';
 import { runsOf } from '../markup/roles.ts';
 import { authoredRoles } from './authored-roles.ts';
 import { quoteWholeWords } from './corrected-cells.ts';
-import { crossedLines } from './crossed-lines.ts';
+import { rebuiltLines } from './rebuilt-lines.ts';
+import { Lineage, movesIn } from './lineage.ts';
 import { followMoves, type Followed } from './moved-text.ts';
 import { isReadingInserts } from './older-inserts.ts';
 import { lineStartsIn } from './own-lines.ts';
@@ -28,6 +29,7 @@ import { repairMarkup } from './repair-markup.ts';
 import { isRestored, isTypo, replacementsIn, type Replacement } from './replacements.ts';
 import {
   Repair,
+  editsOf,
   isUndo,
   roundsOf,
   shownOf,
@@ -35,12 +37,12 @@ import {
   splitCells,
   textOf,
   unreadable,
-  type Char,
 } from './weave.ts';
+import type { Char, Edit } from './weave.ts';
 import type { Batches } from '../../../replica/documents/text-ops.ts';
 import { undoneRivals } from './undone-rivals.ts';
 import { separateWords } from './whole-words.ts';
-import { unmoved } from './unmoved-edits.ts';
+import { withoutMoves } from './unmoved-edits.ts';
 import { positionsOf, writeMoves } from './write-moves.ts';
 import { linkedToTyping, writeRepair } from '../write-repair.ts';
 import { deleteRepeatedMarks, repairLists } from './lists.ts';
@@ -78,25 +80,27 @@ const joinsNumbers = (text: Text, at: number): boolean =>
   text.relativePosition(at, -1).id?.replicaId !== text.relativePosition(at, 1).id?.replicaId;
 
 function examine(
-  { chars, recent }: Weave,
+  { chars, unmoved, recent }: Weave,
   repair: Repair,
   duplicates: ReadonlySet<string>,
   text: Text,
+  lineage: Lineage,
 ): Replacement[] {
   const roles = authoredRoles(chars);
   // Two copies of one stored note are not two people's lines: `Note` makes one of them.
   const hasDuplicate = chars.some(({ id, insertedBy }) => insertedBy && duplicates.has(keyOf(id)));
   const starts = hasDuplicate ? new Set<Char>() : lineStartsIn(chars, roles);
-  const typeOf = new Map(chars.map(char => [char.id, roles.get(char)?.type]));
+  const byId = new Map(chars.map(char => [char.id, char]));
+  const typeOf = ({ id }: Char): string => roles.get(byId.get(id))?.type ?? '';
   // A competing version includes its escapes and paired delimiters, but no markup that begins a block.
-  const isInline = ({ id }: Char): boolean => !/prefix|rule|fence/.test(typeOf.get(id) ?? '');
+  const isInline = (char: Char): boolean => !/prefix|rule|fence/.test(typeOf(char));
   const inline = recent.filter(isInline);
-  const marks = new Set(inline.filter(({ id }) => typeOf.get(id) === 'open' || typeOf.get(id) === 'close'));
+  const marks = new Set(inline.filter(char => /^(?:open|close)$/.test(typeOf(char))));
   const inlineStarts = new Set(
     [...starts].flatMap(start => inline.find(({ at, isShown }) => isShown && at >= start.at)?.at ?? []),
   );
   // The insertion of a typo or of a copy may be older than the recent edits.
-  const idsOf = (test: (char: Char) => boolean) => new Set(chars.filter(test).map(({ id }) => id));
+  const idsOf = (test: (char: Char) => boolean) => new Set(unmoved.filter(test).map(({ id }) => id));
   const typos = idsOf(char => isTypo(char) && (isRestored(char) || !joinsNumbers(text, char.at)));
   const kinds = { marks, typos, restored: idsOf(isRestored) };
   const found = partsOf(inline, inlineStarts).flatMap(part =>
@@ -104,13 +108,18 @@ function examine(
   );
   if (isIncomplete(recent)) return found;
   const kept = new Set(found.flatMap(({ kept }) => kept.map(({ id }) => id)));
-  repair.delete(undoneRivals(chars).filter(({ id }) => !kept.has(id)));
+  repair.delete(undoneRivals(unmoved).filter(({ id }) => !kept.has(id)));
   const leaving = new Set(found.flatMap(({ dropped }) => dropped.map(({ at }) => at)));
-  if (!hasDuplicate) separateWords(chars, roles, char => starts.has(char) || leaving.has(char.at), repair);
+  for (const char of unmoved) {
+    const role = roles.get(byId.get(char.id));
+    if (role) roles.set(char, role);
+  }
+  const taken = new Set([...leaving, ...[...starts].map(({ at }) => at)]);
+  if (!hasDuplicate) separateWords(unmoved, roles, ({ at }) => taken.has(at), repair);
   deleteRepeatedMarks(chars, repair);
-  repairMarkup(chars, roles, starts, leaving, repair);
-  repairLists(chars, roles, repair);
-  repair.rivals.push(...crossedLines({ chars, recent }, roles));
+  repairMarkup(chars, roles, lineage, starts, leaving, repair);
+  repairLists(chars, roles, lineage, repair);
+  repair.rivals.push(...rebuiltLines(chars, roles, editsOf(recent)[0]?.order ?? Infinity, repair));
   return found;
 }
 
@@ -144,6 +153,7 @@ function repairText(
   session: MergeSession,
   documentId: DocumentId,
   weaves: readonly Weave[],
+  history: readonly Edit[],
   isTypedIn: (at: number) => boolean,
 ): boolean {
   const repair = new Repair();
@@ -152,7 +162,9 @@ function repairText(
     isNoteOf(documentId, one.documentId),
   );
   const duplicates = new Set(owner && duplicateStarts(replica.document(owner.documentId)).map(keyOf));
-  const found = weaves.flatMap(weave => examine(weave, repair, duplicates, replica.text(documentId)));
+  const text = replica.text(documentId);
+  const lineage = new Lineage(text, history, movesIn(text, history));
+  const found = weaves.flatMap(weave => examine(weave, repair, duplicates, text, lineage));
   for (const { recent } of weaves) if (!isIncomplete(recent)) quoteWholeWords(session, documentId, recent);
   return writeRepair(session, documentId, repair, found, isTypedIn);
 }
@@ -191,13 +203,7 @@ export function mergeTexts(
       const text = replica.text(id);
       const followed =
         hasMoves(text) || roundsOf(edits).flat().some(isUndo) ? followMoves(text, historyOf(id)) : [];
-      const rewrite = unmoved(followed);
-      const weaves = weavesOf(text, rewrite(edits), () => rewrite(historyOf(id)), replica);
-      const moved = new Set(
-        followed.flatMap(({ chars }) => chars).flatMap(({ family }) => family.map(one => keyOf(one.id))),
-      );
-      for (const char of moved.size > 0 ? (weaves ?? []).flatMap(({ chars }) => chars) : [])
-        char.isMoved = moved.has(keyOf(char.id));
+      const weaves = weavesOf(text, edits, () => historyOf(id), replica, withoutMoves(followed));
       return { id, weaves, moves: followed.filter(one => positionsOf(one).length > 0) };
     });
   if (texts.some(({ weaves }) => weaves === undefined)) return 'not-ready';
@@ -210,7 +216,8 @@ export function mergeTexts(
     const { due, isWaiting } = dueMoves(replica.text(id).toString(), moves, isTypedIn);
     // The weaves do not have what this writes, so the other repairs wait for the next check.
     if (due.length > 0) writeMoves(session.pageOf(id), due);
-    const waits = due.length > 0 || repairText(session, id, weaves, at => isTypedIn(at) || isWaiting(at));
+    const waits =
+      due.length > 0 || repairText(session, id, weaves, historyOf(id), at => isTypedIn(at) || isWaiting(at));
     if (waits || moves.length > 0) outcome = 'deferred';
   }
   closeSettledConflicts(session);

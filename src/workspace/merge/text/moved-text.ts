@@ -34,10 +34,6 @@ export interface Followed {
   readonly emptied: readonly Instance[];
   /** The line's characters at that position, and all that was written among them. */
   readonly chars: readonly Instance[];
-  /** The line breaks that the move wrote for it, and those that were carried here and have been carried on. */
-  readonly breaks: readonly Instance[];
-  /** The marks of the empty item that the line was pasted over. */
-  readonly overwritten?: readonly Instance[];
 }
 
 /**
@@ -83,12 +79,6 @@ class Follower {
   #breaksOf(extent: Extent): Instance[] {
     const ids = [startsLine(extent) && extent.start.id, endsLine(extent) && extent.end.id];
     return ids.flatMap(id => (id ? this.#lineage.of(id) : []));
-  }
-
-  /** Whether it is a line break between two moves. People saw a line begin behind it, which has been joined since. */
-  #isCarriedOn(char: Instance): boolean {
-    const { at, isShown } = currentOf(char);
-    return char.source !== undefined && !char.isShown && isShown && this.#text.slice(at, at + 1) === '\n';
   }
 
   /** The shown characters after the last line that is complete in itself. */
@@ -137,11 +127,13 @@ class Follower {
     to: Extent,
   ): Carry[] {
     const indexes = new Map(chars.map((char, n) => [char, n]));
-    const anchors = chars.filter(char => own.has(char) && !indexes.has(currentOf(char)));
+    // Someone who has deleted the line and brought it back writes among their own copies.
+    const families = new Set([...own].map(({ family }) => family));
+    const anchors = chars.filter(char => families.has(char.family) && !indexes.has(currentOf(char)));
     // Text in a line that has been deleted since stays where it was written.
     if (!anchors.some(char => currentOf(char).isShown)) return [];
     const runs = runsOf(
-      chars.filter(char => own.has(char) || stranded.has(char)),
+      chars.filter(char => families.has(char.family) || stranded.has(char)),
       (a, b) => stranded.has(a) && stranded.has(b),
     );
     return runs.flatMap((run): Carry[] => {
@@ -182,13 +174,13 @@ class Follower {
     if (![...own].some(char => currentOf(char).isShown)) return undefined;
 
     const copies = pairs.map(({ copy }) => this.#lineage.of(copy));
-    const surplus = new Set(chars.flatMap(surplusOf));
+    const isOldBreak = ({ family }: Instance): boolean => oldBreaks.some(one => one.family === family);
+    const surplus = new Set(chars.filter(char => !isOldBreak(char)).flatMap(surplusOf));
     // Markup that only the copy has goes with the last of its characters.
     const added = copies.filter(({ source }) => !source);
     const isLeft = (char: Instance): boolean => char.isShown && !surplus.has(char);
     if (copies.some(char => surplus.has(char)) && !copies.some(char => char.source && isLeft(char)))
       for (const char of shownOf(added)) surplus.add(char);
-    const isOldBreak = ({ family }: Instance): boolean => oldBreaks.some(one => one.family === family);
     const stranded = new Set(written.filter(char => isLeft(char) && !isOldBreak(char)));
     const carries = this.#carriesOf(chars, own, stranded, to);
     // An undo has brought the line's break back, with a copy of the line that now goes.
@@ -198,17 +190,7 @@ class Follower {
       one.deletedBy.some(other => other.replicaId !== edit.replicaId && isMeant(one, other)),
     );
     const emptied = [...surplus].filter(char => char.rank > 0 && (lostBreak || currentOf(char) !== char));
-    // Between a cut and its paste, Enter makes room for the line.
-    const cut = [...own][0]?.deletedBy.find(({ replicaId }) => replicaId === edit.replicaId);
-    const madeRoom = ({ insertedBy }: Instance): boolean =>
-      insertedBy?.replicaId === edit.replicaId && after(insertedBy)(cut ?? edit) && after(edit)(insertedBy);
-    const overwritten = this.#charsIn(to).filter(char => madeRoom(char) && char.deletedBy.includes(edit));
-    // Everyone's view has the line between two breaks, also if the mover wrote those.
-    const isNew = ({ insertedBy }: Instance): boolean =>
-      editsOf(chars).some(one => areConcurrent(one, insertedBy));
-    const ownBreaks = this.#breaksOf(to).filter(char => madeRoom(char) || isNew(char));
-    const breaks = [...ownBreaks, ...chars.filter(char => this.#isCarriedOn(char))];
-    return { surplus: [...surplus], carries, emptied, chars, breaks, overwritten };
+    return { surplus: [...surplus], carries, emptied, chars };
   }
 
   /** The repair for a copy that has lost to a later move of the same line. */
@@ -227,7 +209,7 @@ class Follower {
     const surplus = new Set([...chars.flatMap(surplusOf), ...shownOf([...added])]);
     const stranded = new Set(shownOf(chars).filter(char => !own.has(char) && !surplus.has(char)));
     const carries = this.#carriesOf(chars, own, stranded, to);
-    return { surplus: [...surplus], carries, emptied: shownOf([...own]), chars, breaks: [] };
+    return { surplus: [...surplus], carries, emptied: shownOf([...own]), chars };
   }
 
   /**
@@ -276,7 +258,6 @@ class Follower {
           carries,
           emptied: [],
           chars: [],
-          breaks: [],
         }
       : undefined;
   }

@@ -4,9 +4,10 @@
  * kind. The line has a kind that nobody has overruled by a later choice.
  */
 import { marksOf, prefixOf } from '../../text/line-marks.ts';
+import { isRow } from '../markup/layout.ts';
 import { removeObstacles } from '../markup/restore-blocks.ts';
 import { assign, isBlank, linesOf, textOf, unitsOf, type Roles, type Unit } from '../markup/roles.ts';
-import { rootsIn } from './authored-roles.ts';
+import type { Lineage } from './lineage.ts';
 import { after, editsOf, isIn, isUndo, type Char, type Edit, type Version } from './weave.ts';
 
 /** A line on someone's screen. */
@@ -25,23 +26,32 @@ function kindOf(prefix: string): string {
 const latestOf = (edits: readonly Edit[]): Edit[] =>
   edits.filter((edit, n) => !edits.slice(n + 1).some(other => after(other)(edit)));
 
+const isChar = (unit: Unit | undefined): unit is Char => unit !== undefined && 'id' in unit;
+
 /** `restored`: the merged lines after `restoreMarkup`. Returns them with their own marks. */
 export function withOwnMarks(
   restored: readonly Unit[],
   chars: readonly Char[],
   roles: Roles,
+  { familyOf }: Lineage,
 ): readonly Unit[] {
-  const rootOf = rootsIn(chars);
-  const indexes = new Map<Unit | undefined, number[]>();
-  for (const [at, char] of chars.entries())
-    indexes.set(rootOf(char), [...(indexes.get(rootOf(char)) ?? []), at]);
-  /** The indexes of a character, its originals and its copies. */
-  const placesOf = (unit: Unit): number[] => indexes.get(rootOf(unit)) ?? [];
   const isPrefix = (unit: Unit): boolean => roles.get(unit)?.type === 'prefix';
-  const isWord = (unit: Unit): boolean => !isBlank(unit) && !roles.has(unit);
-  const lines = linesOf(restored);
-  const joins = new Set(chars.flatMap(({ text, deletedBy }) => (text === '\n' ? deletedBy : [])));
-  const survivors = new Set(restored.filter(isWord).map(rootOf));
+  const isWord = (unit: Unit): unit is Char => isChar(unit) && !isBlank(unit) && !roles.has(unit);
+  const survivors = new Set(restored.filter(isWord).map(familyOf));
+  /** The indexes of each character with its copies. */
+  const places = new Map<unknown, number[]>();
+  for (const [at, char] of chars.entries())
+    if (!places.get(familyOf(char))?.push(at)) places.set(familyOf(char), [at]);
+  const placesOf = (char: Char): number[] => places.get(familyOf(char)) ?? [];
+  /** The breaks and marks from two lines above the index `at` up to it. */
+  const marksNear = (at: number): Char[] => {
+    const found: Char[] = [];
+    for (let n = at - 1, breaks = 0, char = chars[n]; char && breaks < 3; char = chars[--n]) {
+      if (char.text === '\n' || isPrefix(char)) found.push(char);
+      if (char.text === '\n' && char.isShown) breaks++;
+    }
+    return found;
+  };
 
   /** The text before the index `at` as a version has it: its own line up to there, and then each line above. */
   function* linesAbove(at: number, version: Version): Generator<Char[], undefined> {
@@ -67,37 +77,38 @@ export function withOwnMarks(
     const at = words.find(n => isIn(version, chars[n] as Char));
     const above = linesAbove(at ?? 0, version);
     const lead = above.next().value ?? [];
-    if (at === undefined || lead.some(char => survivors.has(rootOf(char)))) return undefined;
+    if (at === undefined || lead.some(char => survivors.has(familyOf(char)))) return undefined;
     return { marks: marksIn(lead), isInItem: marksIn(lead) === '' && isBelowItem(above) };
   };
 
-  /** Where the marks of the last two lines with words may stand. */
-  let starts = [0, 0];
+  const lines = linesOf(restored);
   for (const [n, line] of lines.entries()) {
-    const own = line.filter(unit => isWord(unit) && indexes.has(rootOf(unit))) as Char[];
+    const own = line.filter(isWord);
     const [first] = own;
-    if (first === undefined) continue;
-    const around = chars.slice(starts[0], Math.max(...placesOf(first)));
-    starts = [starts[1] ?? 0, Math.min(...placesOf(own.at(-1) ?? first))];
-    const edits = [...editsOf(around.filter(char => !isWord(char))), ...editsOf(own).slice(0, 1)]
-      .filter(({ isAutomatic }) => !isAutomatic)
-      .sort((a, b) => a.order - b.order);
-    const tips = latestOf(edits);
-    // Whoever has edited here after seeing all of it has decided. What a repair wrote is no word.
-    const isRepaired = first.insertedBy?.isAutomatic === true && !isUndo(first.insertedBy);
-    const isDecided = tips.length < 2 && (n === 0 || indexes.has(rootOf(lines[n - 1]?.at(-1))));
-    if (isDecided || isRepaired || textOf(line).includes('|')) continue;
-
+    // What a repair wrote is no word.
+    if (!first || (first.insertedBy?.isAutomatic && !isUndo(first.insertedBy)) || isRow(textOf(line)))
+      continue;
     const words = own.flatMap(placesOf);
-    const changes = edits.flatMap(edit => {
-      const was = seenIn(words, other => other !== edit && after(edit)(other));
-      const is = seenIn(words, after(edit));
-      // Bringing a line back chooses nothing. Nor does a join that a move has parted again.
-      const isPassive = was ? is?.marks === '' && joins.has(edit) : isUndo(edit);
-      if (!is || is.marks === was?.marks || isPassive) return [];
-      return { edit, marks: is.marks, isChoice: !was || kindOf(was.marks) !== kindOf(is.marks) };
-    });
+    const isPersonal = ({ isAutomatic }: Edit): boolean => !isAutomatic;
+    const writers = editsOf(words.flatMap(at => chars[at] ?? [])).filter(isPersonal);
+    const edits = [...editsOf(placesOf(first).flatMap(marksNear)).filter(isPersonal), ...writers.slice(0, 1)];
+    edits.sort((a, b) => a.order - b.order);
+    const tips = latestOf(edits);
+    // Whoever has edited here after seeing all of it has decided, unless this repair begins the line.
+    if (tips.length < 2 && (n === 0 || isChar(lines[n - 1]?.at(-1)))) continue;
+
     const base = seenIn(words, () => false);
+    const changes: { edit: Edit; marks: string; isChoice: boolean }[] = [];
+    for (const edit of edits) {
+      // A line that was cut or deleted comes back with the marks that it had.
+      const was =
+        seenIn(words, other => other !== edit && after(edit)(other)) ??
+        changes.findLast(one => after(edit)(one.edit)) ??
+        base;
+      const marks = seenIn(words, after(edit))?.marks;
+      if (marks !== undefined && marks !== was?.marks)
+        changes.push({ edit, marks, isChoice: !was || kindOf(was.marks) !== kindOf(marks) });
+    }
     const choices = latestOf(changes.flatMap(({ edit, isChoice }) => (isChoice ? edit : [])));
     const chosen = changes.flatMap(({ edit, marks }) => (choices.includes(edit) ? marks : []));
     const kinds = (chosen.length > 0 || !base ? chosen : [base.marks]).map(kindOf);

@@ -141,12 +141,11 @@ const reachesOthersWord = (text: Text, { ops, replicaId }: Edit): boolean =>
   });
 
 export interface Weave {
-  /** With every edit of the history. */
+  /** With every edit of the history, so each view is what its author saw. */
   readonly chars: readonly Char[];
-  /**
-   * The same lines with only the edits since the authors diverged. A character has the same `id` object in
-   * both.
-   */
+  /** The same as if moved lines had always stood where they are. A character has the same `id` object in all three. */
+  readonly unmoved: readonly Char[];
+  /** As `unmoved`, with only the edits since the authors diverged. */
   readonly recent: readonly Char[];
 }
 
@@ -209,13 +208,18 @@ function woven(
   return { weaves, isComplete: readDeleted(weaves.flat(), log, note) };
 }
 
-/** `history`: these edits and earlier ones. Undefined while deleted text is being read from the disk. */
+/**
+ * `history`: these edits and earlier ones. `rewrite`: from unmoved-edits.ts, if edits have followed a move. Undefined
+ * while deleted text is being read from the disk.
+ */
 export function weavesOf(
   text: Text,
-  edits: readonly Edit[],
+  logged: readonly Edit[],
   history: () => readonly Edit[],
   log: Replica,
+  rewrite?: (edits: readonly Edit[]) => readonly Edit[],
 ): Weave[] | undefined {
+  const edits = rewrite?.(logged) ?? logged;
   const rounds = roundsOf(edits);
   // The log does not tell an undone insertion from another deletion.
   const suspects = new Set([
@@ -240,13 +244,17 @@ export function weavesOf(
     .flatMap(region => [...region.edits])
     .reduce((least, { order }) => Math.min(least, order), Infinity);
   const since = rounds.find(round => round.some(({ order }) => order === first))?.[0]?.order ?? first;
-  const deletions = deletionsIn([...history(), ...edits].flatMap(({ ops }) => ops));
+  const deletions = deletionsIn(
+    [...history(), ...(rewrite?.(history()) ?? logged)].flatMap(({ ops }) => ops),
+  );
   const deleted = new Set(deletions.flatMap(range => runsOf(text.tree, range)).map(({ run }) => run));
   // A passage that an undo has brought back is read as a whole, with the tombstones of its originals.
-  let bare = regionsOf(text, whole, [...suspects, ...history().filter(isUndo)])
-    .flatMap(wide => {
-      const inside = regions.filter(({ from, to }) => wide.from <= from && to <= wide.to);
-      return inside.length > 0 && wide.to - wide.from <= weaveUnitsMax ? wide : inside;
+  const wide = regionsOf(text, whole, [...suspects, ...history().filter(isUndo), ...(rewrite ? logged : [])]);
+  // So is a moved line with its old position.
+  let bare = (rewrite ? [{ from: wide[0]?.from ?? 0, to: wide.at(-1)?.to ?? 0 }] : wide)
+    .flatMap(span => {
+      const inside = regions.filter(({ from, to }) => span.from <= from && to <= span.to);
+      return inside.length > 0 && span.to - span.from <= weaveUnitsMax ? span : inside;
     })
     .map(region => charsIn(text, whole, region, deleted));
   let all = woven(bare, history(), log);
@@ -258,15 +266,19 @@ export function weavesOf(
     bare = [charsIn(text, whole, { from: 0, to: whole.length }, deleted)];
     all = woven(bare, history(), log);
   }
+  const moved = rewrite ? woven(bare, rewrite(history()), log) : all;
   const recent = woven(
     bare,
     edits.filter(({ order }) => order >= since),
     log,
   );
 
-  if (!recent.isComplete || !all.isComplete) return undefined;
+  if (!recent.isComplete || !all.isComplete || !moved.isComplete) return undefined;
   return all.weaves.flatMap((chars, at) => {
-    const weave = { chars: chars.filter(char => char.text !== ''), recent: recent.weaves[at] ?? [] };
+    const [read = [], unmoved = []] = [chars, moved.weaves[at]].map(some =>
+      some?.filter(char => char.text !== ''),
+    );
+    const weave = { chars: read, unmoved, recent: recent.weaves[at] ?? [] };
     // Lines with only one author are as that author meant them.
     const authors = new Set(
       chars.flatMap(({ id, deletedBy }) => [id, ...deletedBy].map(({ replicaId }) => replicaId)),

@@ -6,6 +6,7 @@
 import { changesTo, restoreMarkup } from '../markup/restore.ts';
 import { runsOf, spanOf, textOf, unitsOf } from '../markup/roles.ts';
 import type { Roles, Span, Unit } from '../markup/roles.ts';
+import type { Lineage } from './lineage.ts';
 import { repeatedBreaks } from './own-lines.ts';
 import { withOwnMarks } from './own-marks.ts';
 import { shownOf, type Char, type Repair } from './weave.ts';
@@ -54,6 +55,7 @@ function noteLostLinks(
 export function repairMarkup(
   chars: readonly Char[],
   roles: Roles,
+  lineage: Lineage,
   starts: ReadonlySet<Char>,
   leaving: ReadonlySet<number>,
   repair: Repair,
@@ -75,7 +77,7 @@ export function repairMarkup(
     ...planned(from + shown.length),
   ];
   const splitPairs = pairsAcrossLines(shown, roles);
-  const restored = withOwnMarks(restoreMarkup({ units, deleted, roles, survives }), chars, roles);
+  const restored = withOwnMarks(restoreMarkup({ units, deleted, roles, survives }), chars, roles, lineage);
   noteLostLinks(shown, roles, restored, repair);
   for (const change of changesTo(shown, restored, from)) {
     for (const [open, close] of splitPairs)

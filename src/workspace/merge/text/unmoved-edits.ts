@@ -37,14 +37,6 @@ function rewritingsOf(followed: readonly Followed[]): Map<string, Rewriting> {
         deleters: member.deletedBy.filter(edit => counts(member, edit)).map(({ replicaId }) => replicaId),
       });
   }
-  for (const { id, deletedBy } of followed.flatMap(({ breaks }) => breaks))
-    rewritings.set(opKey(id), {
-      target: id,
-      isInserted: false,
-      deleters: deletedBy.map(({ replicaId }) => replicaId),
-    });
-  for (const { id } of followed.flatMap(({ overwritten = [] }) => overwritten))
-    rewritings.set(opKey(id), { target: undefined, isInserted: false, deleters: [] });
   return rewritings;
 }
 
@@ -69,11 +61,12 @@ function rewritten(op: TextOp, { replicaId }: Edit, rewritings: ReadonlyMap<stri
   });
 }
 
-/** Returns a function that rewrites any list of this text's edits. */
-export function unmoved(followed: readonly Followed[]): (edits: readonly Edit[]) => readonly Edit[] {
+/** Returns a function that rewrites any list of this text's edits, unless there is nothing to rewrite. */
+export function withoutMoves(
+  followed: readonly Followed[],
+): ((edits: readonly Edit[]) => Edit[]) | undefined {
   const rewritings = rewritingsOf(followed);
+  if (rewritings.size === 0) return undefined;
   return edits =>
-    rewritings.size === 0
-      ? edits
-      : edits.map(edit => ({ ...edit, ops: edit.ops.flatMap(op => rewritten(op, edit, rewritings)) }));
+    edits.map(edit => ({ ...edit, ops: edit.ops.flatMap(op => rewritten(op, edit, rewritings)) }));
 }

@@ -36,8 +36,6 @@ export interface Char {
   /** Undefined if it is older than all edits that are examined. */
   insertedBy?: Edit;
   readonly deletedBy: Edit[];
-  /** It is on a moved line, which the views of the mover's rivals had elsewhere (unmoved-edits.ts). */
-  isMoved?: boolean;
 }
 
 /**
@@ -132,7 +130,7 @@ export class Repair {
   readonly inserted = new Map<number, string>();
   /** Text that no longer fits anywhere, and goes to the Review panel instead. */
   readonly displaced: { readonly char: Char; readonly text: string }[] = [];
-  /** Review points to their lines: those with rivals that are too long to compete, and crossed ones. */
+  /** Review points to their lines: those with rivals that are too long to compete, and rebuilt ones. */
   readonly rivals: Char[] = [];
   /** Positions on lines that are repaired together or not at all: those that a pair of delimiters spans. */
   readonly linkedLines: (readonly number[])[] = [];

@@ -1,0 +1,37 @@
+/**
+ * Finds the lines for which a repair has to decide breaks or marks, close to where someone moved, joined or deleted a
+ * line (MERGE11). All words are there, but it can misjudge a line's kind, depth or place, so Review points to them.
+ */
+import type { Roles } from '../markup/roles.ts';
+import { editsOf, isBlank, split, type Char, type Edit, type Repair } from './weave.ts';
+
+/** A moved line passes its neighbour, which may have children. */
+const reachInLines = 3;
+
+/** The first letter of each. Call it once `repair` is complete. Edits before `since` have been examined. */
+export function rebuiltLines(chars: readonly Char[], roles: Roles, since: number, repair: Repair): Char[] {
+  const isRecent = ({ order }: Edit): boolean => order >= since;
+  const lines = split(chars, ({ text, isShown }) => isShown && text === '\n').map(({ lead, chars: line }) => {
+    const letter = line.find(char => char.isShown && !isBlank(char) && !roles.has(char));
+    const breaks = line.concat(lead ?? []).filter(({ text }) => text === '\n');
+    // A tick that follows its line decides nothing.
+    const marks = line.filter(char => roles.get(char)?.type === 'prefix' && !/[ x]/i.test(char.text));
+    const isRebuilt =
+      editsOf(breaks).some(edit => edit.isAutomatic && isRecent(edit)) ||
+      [...breaks, ...marks].some(({ isShown, at }) => isShown && repair.deleted.has(at)) ||
+      line.some(
+        ({ at }) =>
+          repair.inserted.get(at)?.includes('\n') || (letter && at <= letter.at && repair.inserted.has(at)),
+      );
+    const isCut = breaks.some(({ deletedBy }) => deletedBy.some(edit => !edit.isAutomatic && isRecent(edit)));
+    return { letter, isRebuilt, isCut };
+  });
+  return lines.flatMap(({ isRebuilt }, n) => {
+    const near = [
+      ...lines.slice(n, n + reachInLines + 1),
+      ...lines.slice(Math.max(0, n - reachInLines), n).reverse(),
+    ];
+    const letter = near.find(line => line.letter)?.letter;
+    return isRebuilt && letter && letter.text !== '|' && near.some(({ isCut }) => isCut) ? letter : [];
+  });
+}

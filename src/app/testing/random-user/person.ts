@@ -83,7 +83,10 @@ function intentOfKey(key: string, look: Snapshot): Intent {
 }
 
 /** A command that is not named here may delete nothing. */
-function intentOfControl(actionId: string, { tables, cell }: Snapshot): Intent {
+function intentOfControl(actionId: string, look: Snapshot): Intent {
+  const { tables, cell } = look;
+  // It types the brackets that open the list of pages, and they stay if nobody picks one.
+  if (actionId === 'pageLink') return { signs: '[[', deletes: selected(look) };
   const rows = (cell && tables[cell.table]) ?? [];
   if (actionId === 'deleteTable') return { deletes: rows.join() };
   if (actionId === 'deleteRow') return { deletes: rows[cell?.row ?? 0]?.join() ?? '' };

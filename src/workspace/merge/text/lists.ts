@@ -85,6 +85,8 @@ export function repairLists(
   if (tips.length === 0) return;
   const views = tips.flatMap(tip => itemsIn(viewOf(chars, after(tip))));
   const base = itemsIn(viewOf(chars, edit => tips.every(tip => after(tip)(edit))));
+  // A list that is under way in the first line of the weave has its start above.
+  const cutLists = views.flatMap(({ item }) => (item.line.from === 0 && chars[0]?.at !== 0 ? item.list : []));
   // An item is indented at most once for a round, so this converges whatever other repairs take away.
   const indented = chars.filter(
     char => char.text === ' ' && isRepaired(char) && tips.every(after(char.insertedBy)),
@@ -93,9 +95,11 @@ export function repairLists(
   let open: Columns[] = [];
   for (const one of itemsIn(staying(chars, repair))) {
     const { item, rest, from, blanks, digits } = one;
-    // Its sign or its last letter identifies it in every view.
-    const own = [rest[0], rest.at(-1)].flatMap(char => (char ? [familyOf(char)] : []));
-    const isSame = (other: Item): boolean => other.rest.some(char => own.includes(familyOf(char)));
+    // Its sign identifies it in every view, or else its last letter. A view may have it glued to another line.
+    const indexIn = (other: Item, char: Char | undefined): number =>
+      other.rest.findIndex(one => char && familyOf(one) === familyOf(char));
+    const isSame = (other: Item): boolean =>
+      indexIn(other, rest[0]) === 0 || (indexIn(other, rest[0]) < 0 && indexIn(other, rest.at(-1)) > 0);
     const seen = views.filter(isSame).map(other => other.item);
     if (!item.parent && !item.previous) open = [];
     // A depth that someone changed counts before the old one.
@@ -110,7 +114,11 @@ export function repairLists(
     const indent = depth === drawnDepth ? item.indent : (open[depth - 1]?.inner ?? open[0]?.indent ?? 0);
     if (indent > item.indent) repair.insert(signAt, ' '.repeat(indent - item.indent));
     else if (indent < item.indent) repair.delete(blanks.slice(indent));
-    keepStart(one, seen, repair);
+    keepStart(
+      one,
+      seen.filter(({ list }) => !cutLists.includes(list)),
+      repair,
+    );
     open = [...open.slice(0, depth), { indent, inner: item.inner + indent - item.indent }];
   }
 }

@@ -1,6 +1,7 @@
 /** Moves beside other people's edits, in real editors on real replicas. All three devices repair at once. */
 import fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
+import { isListed } from '../../../app/testing/merging/judge.ts';
 import { openPeerloom } from '../../../app/testing/merging/peerloom.ts';
 import { runStory } from '../../../app/testing/merging/run-story.ts';
 import { storyKinds } from '../../../app/testing/merging/stories.ts';
@@ -255,6 +256,68 @@ test.for<readonly [string, string, Keys, Keys, RegExp]>([
     expect(await merged([...by(one, first), ...by(1 - one, second)], text)).toMatch(result);
 });
 
+const agenda = '1. Hello\n2. Budget\n   - Boat\n   - Vests\n3. Camp\n4. Other';
+const outdent: Keys = [['Vests‸', '{Shift-Tab}']];
+const unmarkCamp: Keys = [['‸Camp', '{Backspace}']];
+
+test.for<readonly [string, Keys, Keys, RegExp]>([
+  ['a depth follows a restored item', outdent, [['‸   - Vests\n‸', '{Backspace}{Mod-z}']], /Boat\n- Vests\n/],
+  [
+    'a paragraph stays one when an item moves above it',
+    unmarkCamp,
+    [['Other‸', '{Alt-ArrowUp}']],
+    /Other\n\n+Camp/,
+  ],
+  [
+    'an item keeps its depth when it passes one that is outdented',
+    [['Boat‸', '{Shift-Tab}']],
+    [['Vests‸', '{Alt-ArrowUp}']],
+    /Budget\n {3}- Vests\n- Boat/,
+  ],
+  [
+    'a line that is parted again has the marks that it was given',
+    [['Camp‸\n4. ‸Other', ' ']],
+    [
+      ['Other‸', '{Tab}'],
+      ['Camp‸', '\nFood'],
+    ],
+    /Food\n {3}1\. Other$/,
+  ],
+  [
+    'a joined item has its bullet back when it moves',
+    [['Boat‸\n   - ‸Vests', ' ']],
+    [['Vests‸', '{Alt-ArrowUp}']],
+    /Budget\n {3}- Vests\n {3}- Boat/,
+  ],
+  [
+    'a move that one of two movers undoes keeps its line break',
+    [['Vests‸', '{Alt-ArrowUp}']],
+    [['Vests‸', '{Alt-ArrowUp}{Mod-z}']],
+    /Boat\n {3}- Vests\n3\. Camp/,
+  ],
+])('[MERGE10] %s', { tags: 'rest' }, async ([, first, second, result]) => {
+  for (const one of [0, 1])
+    expect(await merged([...by(one, first), ...by(1 - one, second)], agenda)).toMatch(result);
+});
+
+test('[MERGE1] repairs end when an indentation and an undone move meet', { tags: 'rest' }, async () => {
+  const turns: Turn[] = [
+    [0, 'Rope‸', '{Tab}'],
+    [1, 'Oars‸', '{Alt-ArrowUp}{Mod-z}'],
+  ];
+  expect(await merged(turns, '- Nets\n- Rope\n  - Knots\n- Oars')).toBe(
+    '- Nets\n  - Rope\n    - Knots\n- Oars',
+  );
+});
+
+test('[MERGE11] Review points to a line that a repair has rebuilt, and to no other', async () => {
+  const listed = async () => (await driver!.devices[2]!.snapshot()).rivals;
+  await merged([...by(0, deleteOne('- ')), ...by(1, lateWords)], '- top\n- one\n- two');
+  expect(await listed()).toContain('more');
+  await merged([up, ...by(1, edits.ticking[0]), ...by(2, edits.typing[0])]);
+  expect(await listed()).toEqual([]);
+});
+
 test('the checker of `bench -- merging` passes a correct merge, and finds a duplicated line', async () => {
   await driver?.close();
   driver = undefined;
@@ -279,6 +342,17 @@ test('the checker of `bench -- merging` passes a correct merge, and finds a dupl
   };
   expect((await runStory(openPeerloom, twice)).damage).toEqual([]);
   expect((await runStory(doubling, twice)).damage).toContain(`doubled ${move!.word}`);
+});
+
+test('the checker of `bench -- merging` counts damage as listed only if Review quotes a line near it', () => {
+  const page = ['one', 'two', 'three', 'four', 'five'].map(text => ({
+    kind: 'p',
+    depth: 0,
+    text,
+    styles: [],
+  }));
+  const listed = ['', 'five', 'three', 'one'].map(review => isListed(page, ['one has kind p'], review));
+  expect(listed).toEqual([false, false, true, true]);
 });
 
 test(

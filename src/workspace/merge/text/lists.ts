@@ -15,8 +15,9 @@ import type { Char, Edit, Repair } from './weave.ts';
 
 interface Item {
   readonly item: ListItem;
-  /** Its bullet, or the full stop after its number, and then its text. */
-  readonly rest: readonly Char[];
+  /** Its bullet, or the full stop after its number. */
+  readonly stop: Char | undefined;
+  readonly letters: readonly Char[];
   /** The position of its line, with the blanks that are about to go. */
   readonly from: number;
   readonly blanks: readonly Char[];
@@ -29,9 +30,9 @@ const itemsIn = (view: readonly Char[]): Item[] =>
     const signAt = item.line.from + quotes.length + indent.length;
     const stopAt = signAt + sign.length - 1;
     const blanks = view.slice(signAt - indent.length, signAt);
-    const rest = view.slice(stopAt, item.line.to);
+    const letters = view.slice(item.line.to - item.marks.content.length, item.line.to);
     const from = (view[item.line.from - 1]?.at ?? -1) + 1;
-    return { item, rest, from, blanks, digits: view.slice(signAt, stopAt) };
+    return { item, stop: view[stopAt], letters, from, blanks, digits: view.slice(signAt, stopAt) };
   });
 
 /**
@@ -85,6 +86,12 @@ export function repairLists(
   if (tips.length === 0) return;
   const views = tips.flatMap(tip => itemsIn(viewOf(chars, after(tip))));
   const base = itemsIn(viewOf(chars, edit => tips.every(tip => after(tip)(edit))));
+  const survivors = new Set(staying(chars, repair).map(familyOf));
+  /** Its sign, and its first letter that is still there. Either identifies an item in every view. */
+  const namesOf = ({ stop, letters }: Item): unknown[] =>
+    [stop, letters.find(char => survivors.has(familyOf(char)))].flatMap(char =>
+      char ? [familyOf(char)] : [],
+    );
   // A list that is under way in the first line of the weave has its start above.
   const cutLists = views.flatMap(({ item }) => (item.line.from === 0 && chars[0]?.at !== 0 ? item.list : []));
   // An item is indented at most once for a round, so this converges whatever other repairs take away.
@@ -94,12 +101,9 @@ export function repairLists(
   /** The last item and its ancestors, outermost first. */
   let open: Columns[] = [];
   for (const one of itemsIn(staying(chars, repair))) {
-    const { item, rest, from, blanks, digits } = one;
-    // Its sign identifies it in every view, or else its last letter. A view may have it glued to another line.
-    const indexIn = (other: Item, char: Char | undefined): number =>
-      other.rest.findIndex(one => char && familyOf(one) === familyOf(char));
-    const isSame = (other: Item): boolean =>
-      indexIn(other, rest[0]) === 0 || (indexIn(other, rest[0]) < 0 && indexIn(other, rest.at(-1)) > 0);
+    const { item, stop, from, blanks, digits } = one;
+    const own = namesOf(one);
+    const isSame = (other: Item): boolean => namesOf(other).some(name => own.includes(name));
     const seen = views.filter(isSame).map(other => other.item);
     if (!item.parent && !item.previous) open = [];
     // A depth that someone changed counts before the old one.
@@ -107,7 +111,7 @@ export function repairLists(
     const changed = seen.map(({ depth }) => depth).filter(depth => depth !== oldDepth);
     const depths = changed.length > 0 ? changed : [oldDepth ?? item.depth];
     const drawnDepth = open.filter(({ inner }) => inner <= item.indent).length;
-    const signAt = (digits[0] ?? rest[0])?.at ?? 0;
+    const signAt = (digits[0] ?? stop)?.at ?? 0;
     const wasIndented = indented.some(({ at }) => from <= at && at <= signAt);
     const deepest = Math.min(wasIndented ? drawnDepth : open.length, Math.max(...depths));
     const depth = depths.includes(drawnDepth) ? drawnDepth : deepest;

@@ -275,13 +275,13 @@ test.for<readonly [string, Keys, Keys, RegExp]>([
     /Budget\n {3}- Vests\n- Boat/,
   ],
   [
-    'a line that is parted again has the marks that it was given',
+    'a joined line that is parted again is an item again',
     [['Camp‸\n4. ‸Other', ' ']],
     [
       ['Other‸', '{Tab}'],
       ['Camp‸', '\nFood'],
     ],
-    /Food\n {3}1\. Other$/,
+    /Food\n *1\. Other$/,
   ],
   [
     'a joined item has its bullet back when it moves',

@@ -17,6 +17,9 @@ interface Seen {
   readonly isInItem: boolean;
 }
 
+/** An item is searched so far above a line. */
+const paragraphLinesMax = 12;
+
 function kindOf(prefix: string): string {
   const { quotes, kind = '', heading } = marksOf(prefix);
   return quotes.replaceAll(' ', '') + kind + heading.trim();
@@ -67,9 +70,10 @@ export function withOwnMarks(
     yield line.reverse();
   }
   const marksIn = (line: readonly Unit[]): string => prefixOf(textOf(line.filter(isPrefix)));
+  /** An empty line, a fence and a rule have no words, and end an item. */
   const isBelowItem = (above: Iterable<readonly Unit[]>): boolean => {
     for (const line of above)
-      if (line.every(isBlank) || marksIn(line)) return marksOf(marksIn(line)).sign !== '';
+      if (!line.some(isWord) || marksIn(line)) return marksOf(marksIn(line)).sign !== '';
     return false;
   };
   /** Undefined if the version lacks these words, or has them in the middle of another line that is still there. */
@@ -119,11 +123,8 @@ export function withOwnMarks(
       lines[n] = [...prefix, ...line.filter(unit => !isPrefix(unit))];
     }
     const wasInItem = [base, ...tips.map(tip => seenIn(words, after(tip)))].some(seen => seen?.isInItem);
-    if (
-      !wasInItem &&
-      marksIn(lines[n] ?? []) === '' &&
-      isBelowItem(linesOf(lines.slice(0, n).flat()).reverse())
-    )
+    const above = linesOf(lines.slice(Math.max(0, n - paragraphLinesMax), n).flat()).reverse();
+    if (!wasInItem && marksIn(lines[n] ?? []) === '' && isBelowItem(above))
       lines[n] = [...unitsOf('\n'), ...(lines[n] ?? [])];
   }
   return removeObstacles(lines.flat(), roles);

@@ -19,10 +19,7 @@ export function rebuiltLines(chars: readonly Char[], roles: Roles, since: number
     const isRebuilt =
       editsOf(breaks).some(edit => edit.isAutomatic && isRecent(edit)) ||
       [...breaks, ...marks].some(({ isShown, at }) => isShown && repair.deleted.has(at)) ||
-      line.some(
-        ({ at }) =>
-          repair.inserted.get(at)?.includes('\n') || (letter && at <= letter.at && repair.inserted.has(at)),
-      );
+      line.some(({ at }) => (at <= (letter?.at ?? -1) ? /./s : /\n/).test(repair.inserted.get(at) ?? ''));
     const isCut = breaks.some(({ deletedBy }) => deletedBy.some(edit => !edit.isAutomatic && isRecent(edit)));
     return { letter, isRebuilt, isCut };
   });

@@ -35,23 +35,17 @@ async function expectSeeds(seeds: readonly number[]): Promise<void> {
   expect(reports.length, `${reports.join('\n\n')}\n\nFailed seeds`).toBe(0);
 }
 
-/** Shown markup or another order, with all text still there. Rare cases get no repair (merge/text/SPEC.md). */
-const isDamage = (fault: string): boolean => /^(?:syntax|order):/.test(fault);
-/** The target of `npm run bench -- merging` for meetings. */
-const damagedShareMax = 0.02;
+/** The seeds that are known to end with a fault, each with that fault. No other seed may, and these must. */
+const knownFaults = new Map<number, string>([]);
 
-async function expectOnlyRareDamage(seeds: readonly number[]): Promise<void> {
-  const damaged: string[] = [];
-  const broken: string[] = [];
+async function expectOnlyKnownFaults(seeds: readonly number[]): Promise<void> {
+  const found: (readonly [number, string])[] = [];
   for (const seed of seeds)
     for (const story of fc.sample(stories, { seed, numRuns: 1 })) {
       const { faults } = await runStory(openInPage, story);
-      if (faults.length === 0) continue;
-      (faults.every(isDamage) ? damaged : broken).push(`Seed ${String(seed)}: ${faults.join('; ')}`);
+      if (faults.length > 0) found.push([seed, faults.join('; ')]);
     }
-  for (const line of damaged) console.warn(line);
-  expect(broken.length, `${broken.join('\n')}\n\nFailed seeds`).toBe(0);
-  expect(damaged.length).toBeLessThanOrEqual(damagedShareMax * seeds.length);
+  expect(found).toEqual([...knownFaults].filter(([seed]) => seeds.includes(seed)));
 }
 
 async function expectStory(story: Story): Promise<void> {
@@ -86,8 +80,8 @@ else {
   );
 
   test.for(range(0, 20))(
-    'in block %i of 2,000 seeds no text is lost, and damage is rare',
+    'in block %i of 2,000 seeds no story has a fault that is not named',
     { tags: 'slow' },
-    hundred => expectOnlyRareDamage(range(100 * hundred + 1, 100)),
+    hundred => expectOnlyKnownFaults(range(100 * hundred + 1, 100)),
   );
 }

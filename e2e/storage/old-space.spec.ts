@@ -49,6 +49,7 @@ test('a guest writes before its history is verified, also after a reload, and th
   await ana.page.getByRole('tab', { name: 'History' }).click();
   await ana.page.getByRole('button', { name: /^Early/ }).click();
   await ana.page.getByRole('button', { name: 'Restore this version' }).click();
+  await ana.page.getByRole('button', { name: 'Restore anyway' }).click();
   await allEqual([ana, bo], text => written.startsWith(text) && text.length > 2000 && text.length < 5000);
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });

@@ -8,7 +8,7 @@ import type { Heading } from '../../workspace/text/headings.ts';
 import { linkStrings } from '../links/strings.ts';
 import { headingsIn, type LinkSession } from '../links/targets.ts';
 import { documentHref } from '../session/route.ts';
-import { hasUnseen, type UnseenRanges } from './unseen-ranges.ts';
+import { hasUnseen, type UnseenRanges } from '../news/unseen/unseen-ranges.ts';
 
 /** The list follows the text once typing has paused for this long. */
 const pauseMs = 700;

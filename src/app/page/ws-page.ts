@@ -26,7 +26,7 @@ import { pageStrings } from './strings.ts';
 import { holdTyping } from '../../ui/hold-typing.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { hrefIn } from '../session/route.ts';
-import type { UnseenRanges } from './unseen-ranges.ts';
+import type { UnseenRanges } from '../news/unseen/unseen-ranges.ts';
 import type { WsContents } from './ws-contents.ts';
 
 /** The spaces in which *Read* is on. It stays on from page to page, also with a board in between. */

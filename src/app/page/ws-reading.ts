@@ -35,7 +35,7 @@ import type { ContentSession } from '../session/space-session.ts';
 import type { ScrollPlace } from '../editor/editor.ts';
 import { finishBlocks } from '../technical/finish.ts';
 import { technicalStyles } from '../technical/styles.ts';
-import { hasUnseen, type UnseenRanges } from './unseen-ranges.ts';
+import { hasUnseen, type UnseenRanges } from '../news/unseen/unseen-ranges.ts';
 import './ws-contents.ts';
 
 /** Others' edits appear after a pause of this length … */

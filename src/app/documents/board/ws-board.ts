@@ -267,7 +267,6 @@ export class WsBoard extends DocumentScreen {
     const facts = factsOf(this.editing.values.document, card);
     const about = [
       card.title || strings.untitled,
-      ...(this.unseen.has(card.key) ? [changeStrings.changed] : []),
       ...card.tags,
       ...facts.map(({ label: said }) => said),
       ...card.people.map(person => nameOf(person.name)),
@@ -285,7 +284,7 @@ export class WsBoard extends DocumentScreen {
         aria-label=${about}
         aria-roledescription=${strings.card}
         aria-pressed=${this.isReader ? nothing : isHeld ? 'true' : 'false'}
-        aria-describedby=${this.isReader ? nothing : 'keys'}
+        aria-describedby=${`${this.unseen.has(card.key) ? 'changed' : ''} ${this.isReader ? '' : 'keys'}`.trim() || nothing}
         @click=${() => void this.#openCard(card)}
         @keydown=${(event: KeyboardEvent) => this.#key(event, card)}
         @blur=${() => {
@@ -407,6 +406,7 @@ export class WsBoard extends DocumentScreen {
       <div class="sheet below">
         ${archivedOf(this.#all, card => void this.#openCard(card))} ${this.deletedItems()}
       </div>
+      <p id="changed" hidden>${changeStrings.changed}</p>
       <p id="keys" hidden>${strings.keys}</p>
       <p class="sr-only" role="status">${this.#carrying.announcement}</p>
       <ws-card

@@ -15,7 +15,7 @@ import { whenLoaded } from '../../chunks.ts';
 import type { ListedDocument } from '../../documents/documents-controller.ts';
 import { newsOf } from '../news.ts';
 import type { DocumentElement } from '../../documents/kind.ts';
-import type { UnseenRanges } from '../../page/unseen-ranges.ts';
+import type { UnseenRanges } from './unseen-ranges.ts';
 import type { PageSession } from '../../session/document-session.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import type * as Marks from './page-marks.ts';

@@ -1,12 +1,12 @@
 # The package in a container: the app and the meeting point on port 8080, and a copy of each space that PEERLOOM_KEEP names.
 # `npm run package` runs these lines without Docker, in folders of its own.
 
-FROM node:24-slim AS build
+FROM node:26-slim AS build
 WORKDIR /home/node/build
 COPY . .
 RUN npm ci --ignore-scripts && npm pack
 
-FROM node:24-slim
+FROM node:26-slim
 ENV NODE_ENV=production
 ENV PEERLOOM_DATA=/home/node/data
 USER node

@@ -96,6 +96,8 @@ const inBrowser = {
   browser: {
     enabled: true,
     headless: true,
+    // As in the end-to-end tests.
+    locators: { exact: false },
     provider: playwright({ launchOptions: shellLaunch() ?? wholeLaunch() }),
     // Instances share the project's server. Another project would bundle and transform everything again.
     instances: [
@@ -144,7 +146,7 @@ function signaling(): Plugin {
 export default defineConfig({
   test: {
     // The parts and tiers of a run transform the same modules.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     coverage: {
       include: ['{src,headless,signaling-server}/**/*.ts'],
       exclude: ['**/*.{model,testing,d}.ts', '**/*-suite.ts', '**/testing/**'],

@@ -1,5 +1,5 @@
 /**
- * Bundles what is measured as Vite bundles the app: what a person's browser runs is not what tsx
+ * Bundles what is measured as Vite bundles the app: what a person's browser runs is not what Node
  * would run.
  */
 import { rmSync } from 'node:fs';

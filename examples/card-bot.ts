@@ -1,4 +1,4 @@
-// Adds a card for each line of its input: tail -f alerts.log | npx tsx card-bot.ts LINK BOARD COLUMN
+// Adds a card for each line of its input: tail -f alerts.log | node card-bot.ts LINK BOARD COLUMN
 import { createInterface } from 'node:readline';
 import { openSpace, serversOf } from 'peerloom/space';
 import { openWorkspace } from 'peerloom/workspace';

@@ -1,4 +1,4 @@
-// Writes a space to a folder of Markdown and CSV: npx tsx export-space.ts LINK FOLDER
+// Writes a space to a folder of Markdown and CSV: node export-space.ts LINK FOLDER
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openSpace, serversOf } from 'peerloom/space';

@@ -8,7 +8,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { ensureChromium } from './chromium.mjs';
-import { ROOT, binOf, run } from './run.mjs';
+import { ROOT, run } from './run.mjs';
 import { ensureInstalled, isInstalled, npmScript } from './setup.mjs';
 
 const BENCH = join(ROOT, 'bench');
@@ -49,7 +49,7 @@ try {
   const { folder, options } = readArgs(process.argv.slice(2));
   await ensureInstalled();
   await ensureOthersInstalled();
-  const { code } = await run(binOf('tsx', 'tsx'), [join('bench', folder, 'main.ts'), ...options], {
+  const { code } = await run(join('bench', folder, 'main.ts'), options, {
     shown: true,
     env: { PEERLOOM_CHROMIUM: ensureChromium() },
   });

@@ -14,7 +14,7 @@ import { ROOT } from './run.mjs';
  */
 export function isWithoutTools(root = ROOT) {
   const modules = join(root, 'node_modules');
-  return existsSync(join(modules, '.package-lock.json')) && !existsSync(join(modules, 'tsx'));
+  return existsSync(join(modules, '.package-lock.json')) && !existsSync(join(modules, 'vite'));
 }
 
 /**

@@ -1,5 +1,5 @@
 /** The app's reader of calendar files, by RFC 5545 and against node-ical, which needs Node. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readCalendar } from '../src/app/documents/dates/icalendar.ts';
 import { wallTime } from '../src/base/time-span.ts';
@@ -66,7 +66,7 @@ test.each([
   expect(dates.map(({ startMs }) => startMs)).toEqual(years.map(year => Date.UTC(year, 1, 29, 12)));
 });
 
-test('generated series have the dates that node-ical finds', { tags: 'slow' }, () => {
+test('generated series have the dates that node-ical finds', { tags: 'slow' }, async () => {
   const stamp = (atMs: number): string => new Date(atMs).toISOString().replace(/[-:]|\.000/g, '');
   const theirs = (text: string): number[] =>
     ical
@@ -86,7 +86,7 @@ test('generated series have the dates that node-ical finds', { tags: 'slow' }, (
     moved: fc.integer({ min: 3, max: 5 }),
     hasUntil: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(series, ({ tzid, day, hour, kind, interval, cancelled, moved, hasUntil }) => {
       const start = new Date(Date.UTC(2027, 0, day, hour));
       const weekday = (ahead: number) =>

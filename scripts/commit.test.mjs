@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { commitSeed, runsFactor } from './commit.mjs';
 
@@ -12,10 +12,10 @@ test("the seed is fixed unless the commit's is asked for", () => {
   expect(commitSeed({ PEERLOOM_SEED: 'commit' })).not.toBe(1);
 });
 
-test('a negative seed from a report of fast-check gives the same inputs again', () => {
+test('a negative seed from a report of fast-check gives the same inputs again', async () => {
   const seed = commitSeed({ PEERLOOM_SEED: '-448253312' });
   expect(seed).toBeGreaterThan(0);
-  expect(fc.sample(fc.nat(), { seed })).toEqual(fc.sample(fc.nat(), { seed: -448253312 }));
+  expect(await fc.sample(fc.nat(), { seed })).toEqual(await fc.sample(fc.nat(), { seed: -448253312 }));
 });
 
 test('the factor of run counts is a positive whole number', () => {
@@ -24,12 +24,12 @@ test('the factor of run counts is a positive whole number', () => {
   for (const bad of ['0', '', '1.5', 'x']) expect(() => runsFactor({ PEERLOOM_RUNS: bad })).toThrow('from 1');
 });
 
-test('a property gets the seed and the factor without asking for them', () => {
+test('a property gets the seed and the factor without asking for them', async () => {
   const inputs = [];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(), input => void inputs.push(input)),
     { numRuns: 7 },
   );
   expect(inputs).toHaveLength(7 * runsFactor());
-  expect(inputs).toEqual(fc.sample(fc.nat(), { seed: commitSeed(), numRuns: 7 }));
+  expect(inputs).toEqual(await fc.sample(fc.nat(), { seed: commitSeed(), numRuns: 7 }));
 });

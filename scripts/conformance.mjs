@@ -51,9 +51,6 @@ function readArgs([suite, ...options]) {
 try {
   const { suite, script, options } = readArgs(process.argv.slice(2));
   await ensureInstalled();
-  // In this process: starting tsx as a command would take longer than many a suite does.
-  const { register } = await import('tsx/esm/api');
-  register();
   // One script may serve several suites.
   process.env.PEERLOOM_SUITE = suite;
   process.argv = [process.execPath, script, ...options];

@@ -2,11 +2,10 @@
 import { isMainThread } from 'node:worker_threads';
 import { isWithoutTools, runBuilt } from './built.mjs';
 import { ensureInstalled } from './setup.mjs';
-import { runTypeScript } from './typescript.mjs';
 
-if (!isMainThread) await runTypeScript('src/toolkit/coursework/virtual/worker.ts');
+if (!isMainThread) await import('../src/toolkit/coursework/virtual/worker.ts');
 else if (isWithoutTools()) await runBuilt('check');
 else {
   await ensureInstalled();
-  await runTypeScript('src/toolkit/coursework/main.ts');
+  await import('../src/toolkit/coursework/main.ts');
 }

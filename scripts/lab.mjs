@@ -2,14 +2,12 @@
  * `npm run lab`: writes the whole Lab into the folder `dist-lab`, to be taken along and served by any
  * server of plain files.
  */
-import { join } from 'node:path';
 import process from 'node:process';
 import { ensureInstalled } from './setup.mjs';
-import { runTypeScript } from './typescript.mjs';
 
 try {
   await ensureInstalled();
-  await runTypeScript(join('scripts', 'lab', 'folder.ts'));
+  await import('./lab/folder.ts');
 } catch (error) {
   process.stderr.write(`${error.message}\n`);
   process.exitCode = 1;

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
-import { ROOT, binOf, inSeconds } from './run.mjs';
+import { ROOT, inSeconds } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
 
 const RUNS = 2000;
@@ -41,7 +41,7 @@ function work(seed, [from, to, stride], onPlayed, stop) {
   return new Promise(resolve => {
     const child = spawn(
       process.execPath,
-      [binOf('tsx', 'tsx'), join('scripts', 'laws', 'worker.ts'), seed, from, to, stride].map(String),
+      [join('scripts', 'laws', 'worker.ts'), seed, from, to, stride].map(String),
       { cwd: ROOT, stdio: ['ignore', 'pipe', 'inherit'] },
     );
     stop.addEventListener('abort', () => child.kill());

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { rm } from 'node:fs/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { encodeAnnouncement, encodeWatch, watchingText } from '../src/services/mailbox/announcements.ts';
@@ -45,9 +45,9 @@ async function watch(url: string, uploader: Uploader) {
   return heard;
 }
 
-test('[MAIL24] a delta leads from any earlier list to the present one', () => {
+test('[MAIL24] a delta leads from any earlier list to the present one', async () => {
   const puts = fc.array(fc.tuple(fc.nat(5), fc.nat(255)), { size: 'medium' });
-  fc.assert(
+  await fc.assert(
     fc.property(puts, fc.nat(), (all, seen) => {
       const lists: Part[][] = [[]];
       for (const [id, [owner, dropped]] of all.entries()) {

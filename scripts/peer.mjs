@@ -5,13 +5,12 @@
 import process from 'node:process';
 import { isWithoutTools, runBuilt } from './built.mjs';
 import { ensureInstalled } from './setup.mjs';
-import { runTypeScript } from './typescript.mjs';
 
 try {
   if (isWithoutTools()) await runBuilt('peerloom-peer');
   else {
     await ensureInstalled();
-    await runTypeScript('headless/main.ts');
+    await import('../headless/main.ts');
   }
 } catch (error) {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);

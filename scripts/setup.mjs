@@ -11,13 +11,11 @@ import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { ROOT } from './run.mjs';
 
-/** A sentence if the bundler has no build for this Node, or undefined. `engines` has the same range. */
+/** A sentence if this Node is too old, or undefined. `engines` has the same range. */
 export function nodeTooOld(version = process.versions.node) {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  const enough = (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22;
-  return enough
+  return Number.parseInt(version, 10) >= 26
     ? undefined
-    : `Peerloom needs Node 20.19 or a later 20, or 22.12 or newer; this is ${version}. Get one at https://nodejs.org`;
+    : `Peerloom needs Node 26 or newer; this is ${version}. Get one at https://nodejs.org`;
 }
 
 /**

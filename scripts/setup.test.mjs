@@ -7,14 +7,10 @@ import { ensureInstalled, nodeTooOld, npmCommand, npmScript } from './setup.mjs'
 
 const rangeOf = path => JSON.parse(readFileSync(new URL(`../${path}`, import.meta.url), 'utf8')).engines.node;
 
-test('only Node versions that the bundler supports are accepted', () => {
-  expect(rangeOf('package.json')).toBe(rangeOf('node_modules/rolldown/package.json'));
-  const versions = ['18.20.0', '20.18.3', '20.19.0', '21.7.3', '22.11.0', '22.12.0', '23.0.0'];
-  expect(versions.filter(version => nodeTooOld(version) === undefined)).toEqual([
-    '20.19.0',
-    '22.12.0',
-    '23.0.0',
-  ]);
+test('only the Node versions of `engines` are accepted', () => {
+  expect(rangeOf('package.json')).toBe('>=26');
+  const versions = ['20.19.0', '24.11.0', '25.9.0', '26.0.0', '27.1.0'];
+  expect(versions.filter(version => nodeTooOld(version) === undefined)).toEqual(['26.0.0', '27.1.0']);
 });
 
 test('npx is found as a script beside Node, as Windows lays it out', ({ onTestFinished }) => {

@@ -20,7 +20,6 @@ import {
 import { isWithoutTools, runBuilt } from './built.mjs';
 import { binOf, ROOT, run } from './run.mjs';
 import { ensureInstalled, nodeTooOld } from './setup.mjs';
-import { runTypeScript } from './typescript.mjs';
 import { endWithNpm } from './with-npm.mjs';
 
 const SERVER = join('signaling-server', 'main.ts');
@@ -77,7 +76,7 @@ async function start() {
   }
   await ensureInstalled();
   if (!isBuilt()) await build();
-  await runTypeScript(SERVER);
+  await import('../signaling-server/main.ts');
   // A process of its own, since each build would keep the server's thread busy for seconds.
   if (dev && process.exitCode === undefined) void vite(['--watch'], { shown: true });
 }

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import process from 'node:process';
 import { ensureChromium } from './chromium.mjs';
-import { binOf, run } from './run.mjs';
+import { run } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
 
 /** As in main.ts: 1 is for a violation. */
@@ -11,8 +11,7 @@ const notMade = 2;
 try {
   await ensureInstalled();
   const env = { PEERLOOM_CHROMIUM: ensureChromium() };
-  const args = [join('e2e', 'swarm', 'main.ts'), ...process.argv.slice(2)];
-  const { code } = await run(binOf('tsx', 'tsx'), args, { shown: true, env });
+  const { code } = await run(join('e2e', 'swarm', 'main.ts'), process.argv.slice(2), { shown: true, env });
   process.exitCode = code ?? notMade;
 } catch (error) {
   process.stderr.write(`${error.message}\n`);

@@ -18,7 +18,7 @@ jobs:
     runs-on: ubuntu-24.04
     # Tests use Debian's browsers and servers, and need root for network namespaces and small disks.
     container:
-      image: node:20.20.2-bookworm
+      image: node:26.15.1-bookworm
       options: --init --privileged --shm-size=2g
     env:
       # GitHub's HOME belongs to another user, and Firefox refuses to run as root there.

@@ -8,7 +8,6 @@ import { editorFinder, launchProfile } from '../browser.ts';
 const patienceMs = 600_000;
 
 const recorder = `
-  globalThis.__name = named => named;
   globalThis.connections = [];
   globalThis.longestTask = 0;
   new PerformanceObserver(list => {

@@ -184,7 +184,7 @@ const site = await serveBare();
 confineTo(values.cpus);
 const port = await freePort();
 const url = `http://localhost:${port}/`;
-const server = await startServer(['--import', 'tsx', join('signaling-server', 'main.ts')], port);
+const server = await startServer([join('signaling-server', 'main.ts')], port);
 const beside =
   values.beside === undefined ? undefined : await new Peerloom([], resolve(values.beside)).open();
 const browser = await launchBrowser();

@@ -1,5 +1,5 @@
 /**
- * `npx tsx bench/check/mutants.ts [--seeds N] [--only PATTERN] [--correct]`: the table of mutants in
+ * `node bench/check/mutants.ts [--seeds N] [--only PATTERN] [--correct]`: the table of mutants in
  * docs/check-mutants.md. With `--correct` it runs the unchanged nodes instead.
  */
 import { parseArgs } from 'node:util';

@@ -63,7 +63,7 @@ type Figures = Record<keyof typeof measures, number[]>;
 
 export async function documents(sizes: readonly number[]): Promise<Row[]> {
   const port = await freePort();
-  const server = await startServer(['--import', 'tsx', join('signaling-server', 'main.ts')], port);
+  const server = await startServer([join('signaling-server', 'main.ts')], port);
   const browser = await launchBrowser();
   try {
     const rows: Row[] = [];

@@ -58,7 +58,7 @@ interface TraceEvent {
 export async function intake(notes: number, runs: number): Promise<Row[]> {
   const folder = await mkdtemp(join(tmpdir(), 'peerloom-bench-'));
   const port = await freePort();
-  const server = await startServer(['--import', 'tsx', join('signaling-server', 'main.ts')], port);
+  const server = await startServer([join('signaling-server', 'main.ts')], port);
   const browser = await launchBrowser();
   const measured: (readonly Pauses[])[] = [];
   let failed: string | undefined;

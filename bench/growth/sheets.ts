@@ -98,7 +98,7 @@ class SheetsPage {
   }
   static async open(): Promise<SheetsPage> {
     const port = await freePort();
-    const server = await startServer(['--import', 'tsx', join('signaling-server', 'main.ts')], port);
+    const server = await startServer([join('signaling-server', 'main.ts')], port);
     return new SheetsPage(server, await launchBrowser(), `http://localhost:${port}/`);
   }
   async close(): Promise<void> {

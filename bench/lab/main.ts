@@ -135,7 +135,7 @@ async function main(): Promise<void> {
   warnWhenBusy();
   await buildApp();
   const port = await freePort();
-  const server = await startServer(['--import', 'tsx', join('signaling-server', 'main.ts')], port);
+  const server = await startServer([join('signaling-server', 'main.ts')], port);
   const browser = await launchBrowser();
   const figures: Record<Measure, number[]> = { picture: [], frame: [], drag: [], otherwise: [], atOnce: [] };
   const hunts = new Map<string, number>();

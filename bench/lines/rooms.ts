@@ -38,10 +38,7 @@ async function serve({ checkout, atEnd, speed, browser }: Setting) {
   const folder = mkdtempSync(join(tmpdir(), 'peerloom-lines-'));
   atEnd(() => rmSync(folder, { recursive: true }));
   const main = join(checkout, 'signaling-server', 'main.ts');
-  const server = await startServer(
-    ['--import', 'tsx', main, '--host', '127.0.0.1', '--mailboxes', folder],
-    port,
-  );
+  const server = await startServer([main, '--host', '127.0.0.1', '--mailboxes', folder], port);
   atEnd(() => server.close());
   const line = new Line(speed);
   atEnd(() => line.close());

@@ -64,8 +64,6 @@ export async function timeGuests<Name extends string>(
 async function newPage(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   await context.addInitScript({ path: editorFinder });
-  // tsx names the functions that it compiles.
-  await context.addInitScript('globalThis.__name = named => named');
   context.setDefaultTimeout(patienceMs);
   return context.newPage();
 }

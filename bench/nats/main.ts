@@ -53,10 +53,7 @@ const servers = new Map<number, RunningServer>();
 async function start(port: number): Promise<void> {
   const limits = ['sockets', 'rooms'].flatMap(name => ['--limit', `${name}=${sockets + 100}`]);
   const options = ['--host', '127.0.0.1', '--no-stun', '--nats', nats.url, ...limits];
-  servers.set(
-    port,
-    await startServer(['--import', 'tsx', join('signaling-server', 'main.ts'), ...options], port),
-  );
+  servers.set(port, await startServer([join('signaling-server', 'main.ts'), ...options], port));
 }
 function kill(port: number): void {
   const server = servers.get(port);

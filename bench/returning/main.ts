@@ -49,10 +49,7 @@ async function readServer(port: number, pid: number) {
 
 async function measure({ subject, spaces, size, webRtc }: (typeof cases)[number]): Promise<void> {
   const port = await freePort();
-  const server = await startServer(
-    ['--import', 'tsx', 'signaling-server/main.ts', '--host', '127.0.0.1'],
-    port,
-  );
+  const server = await startServer(['signaling-server/main.ts', '--host', '127.0.0.1'], port);
   const members: Member[] = [];
   try {
     for (let space = 0; space < spaces; space++) {

@@ -55,7 +55,7 @@ const flagsFor = (sockets: number): string[] => [
 
 /** The servers as people start them. In a clone, ours also holds the thread that compiles TypeScript. */
 const servers: Readonly<Record<string, (sockets: number) => readonly string[]>> = {
-  peerloom: sockets => ['--import', 'tsx', join('signaling-server', 'main.ts'), ...flagsFor(sockets)],
+  peerloom: sockets => [join('signaling-server', 'main.ts'), ...flagsFor(sockets)],
   'peerloom, packaged': sockets => [join('dist-node', 'peerloom.js'), ...flagsFor(sockets)],
   'y-webrtc': () => [join('bench', 'node_modules', 'y-webrtc', 'bin', 'server.js')],
 };
@@ -94,7 +94,7 @@ class Clients {
   readonly #lines: AsyncIterator<string>;
 
   constructor(name: 'honest' | 'hostile', load: Load) {
-    const args = ['--import', 'tsx', join('bench', 'signaling', `${name}.ts`), JSON.stringify(load)];
+    const args = [join('bench', 'signaling', `${name}.ts`), JSON.stringify(load)];
     this.#child = spawn(process.execPath, args, { cwd: ROOT, stdio: ['pipe', 'pipe', 'inherit'] });
     this.#child.stdin.on('error', () => undefined);
     this.#lines = createInterface({ input: this.#child.stdout })[Symbol.asyncIterator]();

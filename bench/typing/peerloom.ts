@@ -32,7 +32,7 @@ export class Peerloom implements Contestant {
   async open(): Promise<Space> {
     const port = await freePort();
     const server = await startServer(
-      ['--import', 'tsx', join(this.#checkout ?? '', 'signaling-server', 'main.ts'), ...this.#serverArgs],
+      [join(this.#checkout ?? '', 'signaling-server', 'main.ts'), ...this.#serverArgs],
       port,
     );
     let invitation: Promise<string> | undefined;

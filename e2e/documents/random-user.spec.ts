@@ -1,5 +1,5 @@
 /** The random user (docs/testing.md) on five real peers, with reloads and the network switch. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { runSeed } from '../../src/app/testing/random-user/run-story.ts';
 import { Stories } from '../../src/app/testing/random-user/story.ts';
 import { realPeers } from './random-user/real-peers.ts';

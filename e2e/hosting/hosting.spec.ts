@@ -74,7 +74,7 @@ async function before(name: 'nginx' | 'caddy', { port }: AppServer, options: Par
 async function staticFiles(server: string, port: number): Promise<Proxy> {
   needs('nginx');
   const site = join(folder, `site-${String(port)}`);
-  const command = ['--import', 'tsx', 'signaling-server/main.ts', '--static', site, '--also', server];
+  const command = ['signaling-server/main.ts', '--static', site, '--also', server];
   await promisify(execFile)(process.execPath, command);
   const change = (example: string) =>
     example.replace(/location \/loom\/ \{[^}]*\}/, `location /a/b/ { alias ${site}/; }`);

@@ -52,7 +52,7 @@ export function inProcess(
   return {
     launch: async (link = '') => {
       const child = fork('e2e/library/lifecycle-process.ts', [kind, folder, server, link], {
-        execArgv: ['--import', 'tsx'],
+        execArgv: [],
       });
       const exit = once(child, 'exit');
       ended.addEventListener('abort', () => child.kill('SIGKILL'));

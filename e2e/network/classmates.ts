@@ -59,7 +59,7 @@ export function inTab(name: string, writer: Writer): Classmate {
 }
 
 export class ClassmateProcess {
-  readonly #child = fork('e2e/network/classmate-process.ts', { execArgv: ['--import', 'tsx'] });
+  readonly #child = fork('e2e/network/classmate-process.ts', { execArgv: [] });
   readonly #exited = once(this.#child, 'exit');
   readonly #waiting: ((value: unknown) => void)[] = [];
 

@@ -21,7 +21,7 @@ class PhoneProcess {
   #asked = 0;
 
   constructor() {
-    this.#child = fork('e2e/network/phone-process.ts', { execArgv: ['--import', 'tsx'] });
+    this.#child = fork('e2e/network/phone-process.ts', { execArgv: [] });
     this.#child.on('message', ({ id, states }: Answer) => {
       this.#waiting.get(id)?.resolve(states);
       this.#waiting.delete(id);

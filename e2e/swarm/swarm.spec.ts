@@ -85,13 +85,7 @@ test('a short swarm passes, and its report has a lane for each peer @rest', asyn
 });
 
 test('a run that cannot be made ends with status 2 @rest', async () => {
-  const run = promisify(execFile)(process.execPath, [
-    '--import',
-    'tsx',
-    'e2e/swarm/main.ts',
-    '--seconds',
-    'soon',
-  ]);
+  const run = promisify(execFile)(process.execPath, ['e2e/swarm/main.ts', '--seconds', 'soon']);
   await expect(run).rejects.toMatchObject({ code: 2, stderr: expect.stringContaining('--seconds takes') });
 });
 

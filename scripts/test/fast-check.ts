@@ -17,20 +17,17 @@ const { seed, runsFactor } = inject('properties');
 
 fc.configureGlobal({ seed });
 
-function multiplied<T>(parameters: fc.Parameters<T> = {}): fc.Parameters<T> {
-  return { ...parameters, numRuns: (parameters.numRuns ?? DEFAULT_RUNS) * runsFactor };
+const multiplied = (numRuns = DEFAULT_RUNS): number => numRuns * runsFactor;
+
+export function assert<T>(property: fc.Property<T>, parameters?: fc.Parameters<T>): Promise<void> {
+  return fc.assert(property, { ...parameters, numRuns: multiplied(parameters?.numRuns) });
 }
 
-export function assert<T>(property: fc.IRawProperty<T>, parameters?: fc.Parameters<T>): Promise<void> | void {
-  return fc.assert(property, multiplied(parameters));
-}
-
-export function sample<T>(arbitrary: fc.Arbitrary<T>, parameters?: fc.Parameters<T> | number): T[] {
-  return fc.sample(
-    arbitrary,
-    multiplied(typeof parameters === 'number' ? { numRuns: parameters } : parameters),
-  );
+export function sample<T>(
+  arbitrary: fc.Arbitrary<T>,
+  parameters?: fc.SampleParameters<T, 'arbitrary'>,
+): Promise<T[]> {
+  return fc.sample(arbitrary, { ...parameters, numRuns: multiplied(parameters?.numRuns) });
 }
 
 export * from 'fast-check';
-export default { ...fc, assert, sample };

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { isIPv6 } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toHex } from '../../src/base/bytes.ts';
 import { addressBytes, addressKey, callerOf } from './addresses.ts';
@@ -50,8 +50,8 @@ test('an invalid address parses to no bytes, and all such addresses share one ra
   }
 });
 
-test('every IPv6 address has sixteen bytes, and those of one /64 have one key', () => {
-  fc.assert(
+test('every IPv6 address has sixteen bytes, and those of one /64 have one key', async () => {
+  await fc.assert(
     fc.property(fc.ipV6(), text => {
       const bytes = addressBytes(text);
       expect([isIPv6(text), [4, 16].includes(bytes?.length ?? 0)]).toEqual([true, true]);

@@ -1,6 +1,6 @@
 /** A full server, on both stores. */
 import { randomBytes } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { requestOf } from '../../src/space/web/mailbox-http.ts';
 import { Harness } from '../harness.ts';
@@ -195,7 +195,7 @@ test('[MAIL5] the chosen mailboxes make the room, and would not without the last
   const mailboxes = fc.array(fc.record({ bytes: fc.integer({ min: 1, max: 9 }), isOwn: fc.boolean() }));
   const excess = fc.integer({ min: -5, max: 25 });
   await fc.assert(
-    fc.asyncProperty(mailboxes, excess, excess, async (all, payerBytes, hostBytes) => {
+    fc.property(mailboxes, excess, excess, async (all, payerBytes, hostBytes) => {
       const idle = all.map((one, at) => ({ ...one, name: String(at) }));
       const sumOf = (some: typeof idle): number => some.reduce((sum, { bytes }) => sum + bytes, 0);
       const isEnough = (some: typeof idle): boolean =>

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { freePort, startServer } from '../../bench/server.ts';
 import { decodeAnswer, decodeRequest, encodeRequest } from '../../src/services/mailbox/messages.ts';
@@ -34,7 +34,7 @@ const host = async (limits: Partial<ServerLimits> = {}): Promise<number> =>
 const kB = (count: number): Buffer => randomBytes(1024 * count);
 const post = (port: number, body: Uint8Array<ArrayBuffer>, headers = {}) =>
   fetch(`http://127.0.0.1:${String(port)}/mailbox?protocol=2`, { method: 'POST', body, headers });
-const main = ['--import', 'tsx', 'signaling-server/main.ts', '--host', '127.0.0.1', '--no-stun'];
+const main = ['signaling-server/main.ts', '--host', '127.0.0.1', '--no-stun'];
 
 describeStores(usePostgres(), newStore => {
   beforeEach(async () => {
@@ -67,7 +67,7 @@ describeStores(usePostgres(), newStore => {
       413,
       { value: { reason: 'too-large' } },
     ]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ max: 3, maxLength: 200, size: 'max' }), bytes => {
         for (const decode of [decodeRequest, decodeAnswer])
           expect(decode(Uint8Array.of(1, ...bytes))).toHaveProperty('ok');

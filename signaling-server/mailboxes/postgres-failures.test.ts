@@ -131,7 +131,7 @@ describeWithPostgres('PostgreSQL', () => {
     await expect.poll(() => backends("wait_event_type = 'Lock'"), soon).toBeGreaterThan(0);
     await server.close();
     await requests;
-    await expect.poll(backends, soon).toBe(0);
+    await expect.poll(() => backends(), soon).toBe(0);
     expect(warn).not.toHaveBeenCalled();
   });
 

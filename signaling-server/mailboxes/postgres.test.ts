@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { releasedPath } from '../../e2e/released/unpack.ts';
 import { pushKeysOf } from '../../src/services/push/client.ts';
@@ -75,7 +75,7 @@ describeWithPostgres('PostgreSQL', () => {
       owner: fc.constantFrom('aa'.repeat(32), 'bb'.repeat(32)),
       address: fc.constantFrom('192.0.2.1', '192.0.2.2', '192.0.2.3'),
     });
-    const property = fc.asyncProperty(fc.array(step, { maxLength: 30, size: 'max' }), async steps => {
+    const property = fc.property(fc.array(step, { maxLength: 30, size: 'max' }), async steps => {
       const prefix = randomBytes(31).toString('hex');
       const run = steps.map(({ type, store, mailbox, size, isLock, owner, address }) => {
         const name = `${prefix}0${String(mailbox)}`;

@@ -1,5 +1,5 @@
 /** A client of one mailbox that uploads any bytes, for tests and the benchmark. */
-import { generateKeyPairSync, randomBytes, sign, type KeyPairKeyObjectResult } from 'node:crypto';
+import { generateKeyPairSync, randomBytes, sign, type KeyObject } from 'node:crypto';
 import { partIdOf, signedPut, type Fetch, type Put } from '../../src/services/mailbox/messages.ts';
 import { requestOf, type Fetch as Send } from '../../src/space/web/mailbox-http.ts';
 import { hashing } from './store.ts';
@@ -8,7 +8,7 @@ export class Uploader {
   readonly token: Uint8Array;
   readonly owner: string;
   readonly #server: string;
-  readonly #key: KeyPairKeyObjectResult;
+  readonly #key: { publicKey: KeyObject; privateKey: KeyObject };
   #send: Send | undefined;
 
   constructor(port: number, token: Uint8Array = randomBytes(32), key = generateKeyPairSync('ed25519')) {

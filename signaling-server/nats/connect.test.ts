@@ -41,7 +41,7 @@ test.for([
     const { connectTo } = await import(${JSON.stringify(new URL('connect.ts', import.meta.url))});
     const connecting = connectTo(new URL('${nats.url.replace('nats', scheme)}'), 60000);
     console.log(await connecting.then(nats => nats.close().then(() => 'connected'), String));`;
-    const { stdout } = spawnSync(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script], {
+    const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
       env: { ...process.env, NODE_EXTRA_CA_CERTS: cert },
       encoding: 'utf8',
     });

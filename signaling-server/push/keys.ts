@@ -1,5 +1,5 @@
 /** The server's two P-256 keys for push. They are in the mailboxes' store, so that all processes share them. */
-import { createPrivateKey, generateKeyPairSync, sign, type JsonWebKey } from 'node:crypto';
+import { createPrivateKey, generateKeyPairSync, sign, type webcrypto } from 'node:crypto';
 import { keyAlgorithm } from '../../src/services/push/encryption.ts';
 import type { StoreSettings } from '../server.ts';
 
@@ -17,9 +17,9 @@ const tokenReusedMs = 6 * 3_600_000;
 /** Strangers name the origins. */
 const tokensMax = 1024;
 
-const newKey = (): JsonWebKey =>
+const newKey = (): webcrypto.JsonWebKey =>
   generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey.export({ format: 'jwk' });
-const pointOf = ({ x = '', y = '' }: JsonWebKey): Buffer =>
+const pointOf = ({ x = '', y = '' }: webcrypto.JsonWebKey): Buffer =>
   Buffer.concat([Buffer.of(4), Buffer.from(x, 'base64url'), Buffer.from(y, 'base64url')]);
 const encode = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url');
 
@@ -33,7 +33,7 @@ export async function openKeys(settings: StoreSettings, onNew: () => void): Prom
   if (made?.equals(stored) === true) onNew();
   const { vapid, sealing } = JSON.parse(new TextDecoder().decode(stored)) as Record<
     'vapid' | 'sealing',
-    JsonWebKey
+    webcrypto.JsonWebKey
   >;
   const key = createPrivateKey({ key: vapid, format: 'jwk' });
   /** By origin, the last used last. */

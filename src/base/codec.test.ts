@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as decoding from 'lib0/decoding';
 import * as encoding from 'lib0/encoding';
 import { describe, expect, test } from 'vitest';
@@ -11,14 +11,14 @@ const refused = (bytes: readonly number[], read: (reader: Reader) => unknown) =>
 };
 
 describe('reading what came from outside', () => {
-  test('what a writer wrote is read back', () => {
+  test('what a writer wrote is read back', async () => {
     const value = fc.record({
       byte: fc.nat(255),
       number: fc.maxSafeNat(),
       bytes: fc.uint8Array(),
       text: fc.string({ unit: 'grapheme' }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(value, ({ byte, number, bytes, text }) => {
         const written = new Writer().byte(byte).varUint(number).varBytes(bytes).varString(text).finish();
         const read = decode(written, reader => ({
@@ -42,7 +42,7 @@ describe('reading what came from outside', () => {
     );
   });
 
-  test("the bytes are lib0's", () => {
+  test("the bytes are lib0's", async () => {
     const number = fc.oneof(
       fc.maxSafeNat(),
       fc.nat(300),
@@ -50,7 +50,7 @@ describe('reading what came from outside', () => {
       fc.integer({ min: 1, max: 53 }).map(bit => 2 ** bit - 1),
     );
     const text = fc.oneof(fc.string(), fc.string({ unit: 'grapheme', minLength: 40, maxLength: 60 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(number, fc.uint8Array({ maxLength: 80 }), text)), rows => {
         const writer = new Writer();
         const other = encoding.createEncoder();
@@ -78,8 +78,8 @@ describe('reading what came from outside', () => {
     );
   });
 
-  test('any varint is read as lib0 reads it, and refused when it is not exact', () => {
-    fc.assert(
+  test('any varint is read as lib0 reads it, and refused when it is not exact', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 11, min: 0x70 }), bytes => {
         let theirs: number | undefined;
         const decoder = decoding.createDecoder(bytes);
@@ -137,15 +137,15 @@ describe('reading what came from outside', () => {
   });
 });
 
-test('base64url gives back its bytes, as Node writes it, and each has one spelling', () => {
-  fc.assert(
+test('base64url gives back its bytes, as Node writes it, and each has one spelling', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 50 }), bytes => {
       const text = toBase64Url(bytes);
       expect(text).toBe(Buffer.from(bytes).toString('base64url'));
       expect(equalBytes(fromBase64Url(text) ?? new Uint8Array(99), bytes)).toBe(true);
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.stringMatching(/^[A-Za-z0-9_-]{0,9}$/), text => {
       const bytes = fromBase64Url(text);
       if (bytes !== undefined) expect(toBase64Url(bytes)).toBe(text);

@@ -1,4 +1,4 @@
-/** `Map.groupBy`, which Node 20 and iOS 16 lack. Groups, and the items in them, keep their order. */
+/** `Map.groupBy`, which iOS 16 lacks. Groups, and the items in them, keep their order. */
 export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>();
   for (const item of items) {

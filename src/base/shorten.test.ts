@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shorten, truncate } from './shorten.ts';
 
@@ -9,9 +9,9 @@ test('a text that fits stays as it is, and a longer one ends in an ellipsis', ()
   expect(shorten(`${'a'.repeat(78)}😀 more`, 80)).toBe(`${'a'.repeat(78)}…`);
 });
 
-test('no character is cut, and the result fits', () => {
+test('no character is cut, and the result fits', async () => {
   const character = fc.constantFrom('a', 'e\u0301', '😀', '👩‍👩‍👧', '🇩🇪', '👍🏽', '東');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(character), fc.integer({ min: 6, max: 30 }), fc.nat(5), (characters, max, tail) => {
       const text = characters.join('');
       const heads = [...characters.keys(), characters.length].map(n => characters.slice(0, n).join(''));

@@ -1,5 +1,5 @@
 import { hkdfSync } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { nobleCrypto } from './crypto.ts';
 import { concatBytes, fromHex, toBase64Url, toHex } from './bytes.ts';
@@ -37,8 +37,8 @@ describe('keys', () => {
     expect(replicaIdOf(nobleCrypto, deviceKey, spaceId, 0, 0)).toBe('b1b96e49b62500e9abf8e2234963a676');
   });
 
-  test('they are HKDF-SHA-256, as Node computes it', () => {
-    fc.assert(
+  test('they are HKDF-SHA-256, as Node computes it', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), bytes => {
         const keys = spaceKeysOf(nobleCrypto, bytes);
         const derived = (label: string) =>
@@ -84,8 +84,8 @@ describe('the fragment of an invitation', () => {
     expect(fragments.map(decodeLinkFragment)).toEqual(links.map(locked => ({ ok: true, secret, locked })));
   });
 
-  test('gives back every secret', () => {
-    fc.assert(
+  test('gives back every secret', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: secretBytes, maxLength: secretBytes }), bytes => {
         expect(decodeLinkFragment(encodeLinkFragment(bytes))).toEqual({ ok: true, secret: bytes });
       }),
@@ -116,8 +116,8 @@ describe('the fragment of an invitation', () => {
     expect(decodeLinkFragment(fragment)).toEqual({ ok: false, reason });
   });
 
-  test('whatever text stands there, it is refused or has one spelling', () => {
-    fc.assert(
+  test('whatever text stands there, it is refused or has one spelling', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.stringMatching(/^AQ[A-Za-z0-9_-]{44}$/)), fragment => {
         const decoded = decodeLinkFragment(fragment);
         if (decoded.ok) expect(encodeLinkFragment(decoded.secret)).toBe(fragment);
@@ -130,21 +130,26 @@ test('hex gives back what it was given', () => {
   expect(toHex(fromHex('00ff10'))).toBe('00ff10');
 });
 
-test('no link of a space ends in a character that chat apps cut off', () => {
+test('no link of a space ends in a character that chat apps cut off', async () => {
   const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length });
   const { spaceId } = spaceKeysOf(nobleCrypto, secret);
-  fc.assert(
-    fc.property(bytes(secretBytes), fc.infiniteStream(bytes(16)), fc.nat(300), (key, draws, generation) => {
-      const seed = generateLinkSeed(() => draws.next().value as Uint8Array);
-      const locks = [
-        undefined,
-        { spaceId, seed: undefined },
-        { spaceId, seed },
-        { spaceId, seed: undefined, generation },
-        { spaceId, seed, generation },
-      ];
-      for (const locked of locks) expect(encodeLinkFragment(key, locked)).toMatch(/[^-_]$/);
-    }),
+  await fc.assert(
+    fc.property(
+      bytes(secretBytes),
+      fc.iterator(bytes(16), { minLength: Infinity }),
+      fc.nat(300),
+      (key, draws, generation) => {
+        const seed = generateLinkSeed(() => draws.next().value as Uint8Array);
+        const locks = [
+          undefined,
+          { spaceId, seed: undefined },
+          { spaceId, seed },
+          { spaceId, seed: undefined, generation },
+          { spaceId, seed, generation },
+        ];
+        for (const locked of locks) expect(encodeLinkFragment(key, locked)).toMatch(/[^-_]$/);
+      },
+    ),
     { numRuns: 500 },
   );
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { beginsWord, containsWords, fold, foldedWords } from './text-match.ts';
 
@@ -14,11 +14,11 @@ const variants = [
   ["'", '’', 'ʼ'],
 ];
 
-test('[MATCH1] any two spellings of a word match in every use', () => {
+test('[MATCH1] any two spellings of a word match in every use', async () => {
   const pair = fc
     .constantFrom(...variants)
     .chain(all => fc.tuple(fc.constantFrom(...all), fc.constantFrom(...all)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pair, { minLength: 1 }), pairs => {
       const written = `x${pairs.map(([one]) => one).join('')}`;
       const typed = `X${pairs.map(([, other]) => other).join('')}`;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TokenBucket, TokenBuckets } from './token-buckets.ts';
 
@@ -37,8 +37,8 @@ class CountingBucket {
   }
 }
 
-test('it grants and refuses exactly as a bucket that counts', () => {
-  fc.assert(
+test('it grants and refuses exactly as a bucket that counts', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 20 }),
       // Rates at which a token takes whole milliseconds, so that neither side rounds.
@@ -57,8 +57,8 @@ test('it grants and refuses exactly as a bucket that counts', () => {
   );
 });
 
-test('the reported wait is enough, and a millisecond less is not', () => {
-  fc.assert(
+test('the reported wait is enough, and a millisecond less is not', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 1, max: 500 }), (burst, perSecond) => {
       const bucket = new TokenBucket();
       expect(bucket.take({ burst, perSecond }, burst, 0)).toBe(0);

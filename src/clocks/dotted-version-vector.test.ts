@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '../base/ids.ts';
 import {
@@ -86,8 +86,8 @@ function play(plan: readonly Step[]) {
 test(
   '[CLK3] one write descends from another exactly when it was made with that in view',
   { tags: 'rest' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(steps, plan => {
         const { writes } = play(plan);
         for (const a of writes) {
@@ -105,8 +105,8 @@ test(
 test(
   '[CLK4] the siblings are the writes that no known write has seen, however they came',
   { tags: 'rest' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(steps, plan => {
         const { replicas, writes } = play(plan);
         for (const { set, heard } of replicas) {
@@ -119,8 +119,8 @@ test(
   },
 );
 
-test('[CLK5] joining is commutative, associative and idempotent', () => {
-  fc.assert(
+test('[CLK5] joining is commutative, associative and idempotent', async () => {
+  await fc.assert(
     fc.property(steps, plan => {
       const [a, b, c] = play(plan).replicas.map(({ set }) => set);
       expect(joined(a!, b!)).toEqual(joined(b!, a!));

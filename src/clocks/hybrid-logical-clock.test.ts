@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decode, Writer } from '../base/codec.ts';
 import { clockDriftMaxMs, stampLogicalMax, stampWallMsMax } from '../base/limits.ts';
@@ -30,8 +30,8 @@ const events: fc.Arbitrary<Event[]> = fc.array(
 );
 
 describe('laws', () => {
-  test('[CLK6] a stamp is later than every stamp given or followed before, also when the wall clock goes back', () => {
-    fc.assert(
+  test('[CLK6] a stamp is later than every stamp given or followed before, also when the wall clock goes back', async () => {
+    await fc.assert(
       fc.property(events, all => {
         const clock = new HybridLogicalClock();
         let latest: HybridTime = { wallMs: 0, logical: 0 };
@@ -49,8 +49,8 @@ describe('laws', () => {
     );
   });
 
-  test('[SYNC8] stamps never run further ahead of the wall clocks than the drift allowed', () => {
-    fc.assert(
+  test('[SYNC8] stamps never run further ahead of the wall clocks than the drift allowed', async () => {
+    await fc.assert(
       fc.property(events, walls, (all, wallMs) => {
         const clock = new HybridLogicalClock();
         for (const event of all) {
@@ -65,8 +65,8 @@ describe('laws', () => {
     );
   });
 
-  test('comparing is a total order', () => {
-    fc.assert(
+  test('comparing is a total order', async () => {
+    await fc.assert(
       fc.property(stamps, stamps, stamps, (a, b, c) => {
         expect(Math.sign(compareHybridTime(a, b))).toBe(-Math.sign(compareHybridTime(b, a)) + 0);
         if (compareHybridTime(a, b) <= 0 && compareHybridTime(b, c) <= 0) {
@@ -100,8 +100,8 @@ const anyStamp: fc.Arbitrary<HybridTime> = fc.record({
 });
 
 describe('timestamps for overwriting a value', () => {
-  test('[CLK7] a stamp beats the one it overwrites and every one given before, whatever others stamped', () => {
-    fc.assert(
+  test('[CLK7] a stamp beats the one it overwrites and every one given before, whatever others stamped', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(walls, fc.option(anyStamp, { nil: undefined }))), all => {
         const clock = new HybridLogicalClock();
         let own: HybridTime = { wallMs: 0, logical: 0 };
@@ -131,10 +131,10 @@ describe('timestamps for overwriting a value', () => {
     expect(clock.stampOver({ wallMs: 5, logical: 0 }, start)).toEqual({ ...near, logical: 6 });
   });
 
-  test('[CLK8] the step after a stamp is the next one in range, and only the last has none', () => {
+  test('[CLK8] the step after a stamp is the next one in range, and only the last has none', async () => {
     expect(nextHybridTime({ wallMs: 7, logical: stampLogicalMax })).toEqual({ wallMs: 8, logical: 0 });
     expect(nextHybridTime(lastHybridTime)).toEqual(lastHybridTime);
-    fc.assert(
+    await fc.assert(
       fc.property(anyStamp, anyStamp, (a, b) => {
         const next = nextHybridTime(a);
         expect(isHybridTime(next)).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { IntervalClock, type IntervalClockConfig } from './interval-clock.ts';
 
@@ -21,7 +21,7 @@ function device(config: Partial<IntervalClockConfig> = {}, rate = 1) {
   return { time, trueTime, pass, ask, width };
 }
 
-test('[CLK9] [CLK10] true time stays inside, and earliest rises, while one of three sources is wrong', () => {
+test('[CLK9] [CLK10] true time stays inside, and earliest rises, while one of three sources is wrong', async () => {
   const step = fc.record({
     source: fc.nat(2),
     errorMs: fc.integer({ min: -500, max: 500 }),
@@ -30,7 +30,7 @@ test('[CLK9] [CLK10] true time stays inside, and earliest rises, while one of th
     idle: fc.nat(60_000),
     sleep: fc.constantFrom(0, 0, 0, 15, 5000),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.nat(2),
       fc.constantFrom(0.999, 1, 1.001),

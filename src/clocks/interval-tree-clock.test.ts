@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../base/random.ts';
 import { IntervalTreeClock, treeDepthMax } from './interval-tree-clock.ts';
@@ -35,8 +35,8 @@ const histories = fc.array(step, { maxLength: 50, size: 'max' }).map(steps => {
 test(
   '[CLK12] one stamp is at most another exactly if the other has seen all its events',
   { tags: 'rest' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(histories, ({ all }) =>
         all.every(a =>
           all.every(b => a.stamp.leq(b.stamp) === [...a.seen].every(event => b.seen.has(event))),
@@ -46,8 +46,8 @@ test(
   },
 );
 
-test('[CLK13] the shares of the living are disjoint and add up to the whole, and join undoes fork', () => {
-  fc.assert(
+test('[CLK13] the shares of the living are disjoint and add up to the whole, and join undoes fork', async () => {
+  await fc.assert(
     fc.property(histories, ({ living }) => {
       expect(living.reduce(merge).stamp.id).toBe(1);
       for (const { stamp } of living) {
@@ -60,24 +60,30 @@ test('[CLK13] the shares of the living are disjoint and add up to the whole, and
   expect(() => new IntervalTreeClock().peek().event()).toThrow('without a share');
 });
 
-test('[CLK14] stamps survive their encoding, and no other bytes decode to them', { tags: 'rest' }, () => {
-  fc.assert(
-    fc.property(histories, fc.nat(), ({ all }, flip) => {
-      for (const { stamp } of all) {
-        const bytes = encodeIntervalTreeClock(stamp);
-        expect(decodeIntervalTreeClock(bytes)).toEqual({ ok: true, value: stamp });
-        const damaged = bytes.map((byte, at) =>
-          at === (flip >> 3) % bytes.length ? byte ^ (1 << (flip % 8)) : byte,
-        );
-        const decoded = decodeIntervalTreeClock(damaged);
-        if (decoded.ok)
-          expect(encodeIntervalTreeClock(decoded.value.peek().join(decoded.value) ?? stamp)).toEqual(damaged);
-      }
-    }),
-    { numRuns: 50 },
-  );
-  expect([...encodeIntervalTreeClock(new IntervalTreeClock([1, 0], [2, 0, 1]))]).toEqual([1, 0xa5, 0xa4]);
-});
+test(
+  '[CLK14] stamps survive their encoding, and no other bytes decode to them',
+  { tags: 'rest' },
+  async () => {
+    await fc.assert(
+      fc.property(histories, fc.nat(), ({ all }, flip) => {
+        for (const { stamp } of all) {
+          const bytes = encodeIntervalTreeClock(stamp);
+          expect(decodeIntervalTreeClock(bytes)).toEqual({ ok: true, value: stamp });
+          const damaged = bytes.map((byte, at) =>
+            at === (flip >> 3) % bytes.length ? byte ^ (1 << (flip % 8)) : byte,
+          );
+          const decoded = decodeIntervalTreeClock(damaged);
+          if (decoded.ok)
+            expect(encodeIntervalTreeClock(decoded.value.peek().join(decoded.value) ?? stamp)).toEqual(
+              damaged,
+            );
+        }
+      }),
+      { numRuns: 50 },
+    );
+    expect([...encodeIntervalTreeClock(new IntervalTreeClock([1, 0], [2, 0, 1]))]).toEqual([1, 0xa5, 0xa4]);
+  },
+);
 
 test('[CLK14] the deepest stamp that fork allows can be decoded, and a deeper one is refused', () => {
   let stamp = new IntervalTreeClock();

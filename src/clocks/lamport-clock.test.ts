@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '../base/ids.ts';
 import { counterMax } from '../base/limits.ts';
@@ -15,8 +15,8 @@ interface Happened {
   readonly causes: ReadonlySet<Happened>;
 }
 
-test('[CLK1] a cause has a lower time than its effect, and all events have one order', () => {
-  fc.assert(
+test('[CLK1] a cause has a lower time than its effect, and all events have one order', async () => {
+  await fc.assert(
     fc.property(steps, plan => {
       const clocks = names.map(name => new LamportClock(name));
       const pasts = names.map(() => new Set<Happened>());

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fromHex, toHex } from '../base/bytes.ts';
 import { decode, Writer } from '../base/codec.ts';
@@ -28,8 +28,8 @@ const encoded = (clock: VectorClock): Uint8Array => {
 };
 
 describe('laws', () => {
-  test('merging is commutative, associative and idempotent', () => {
-    fc.assert(
+  test('merging is commutative, associative and idempotent', async () => {
+    await fc.assert(
       fc.property(clocks, clocks, clocks, (a, b, c) => {
         expect(plain(merged(a, b))).toEqual(plain(merged(b, a)));
         expect(plain(merged(merged(a, b), c))).toEqual(plain(merged(a, merged(b, c))));
@@ -38,8 +38,8 @@ describe('laws', () => {
     );
   });
 
-  test('covers is a partial order, and the merge its least upper bound', () => {
-    fc.assert(
+  test('covers is a partial order, and the merge its least upper bound', async () => {
+    await fc.assert(
       fc.property(clocks, clocks, clocks, (a, b, c) => {
         expect(covers(a, a)).toBe(true);
         if (covers(a, b) && covers(b, c)) expect(covers(a, c)).toBe(true);
@@ -51,9 +51,9 @@ describe('laws', () => {
     );
   });
 
-  test('what one is ahead of another is what merging adds, and nothing exactly when it is covered', () => {
+  test('what one is ahead of another is what merging adds, and nothing exactly when it is covered', async () => {
     const size = (clock: VectorClock) => [...clock.values()].reduce((sum, count) => sum + count, 0);
-    fc.assert(
+    await fc.assert(
       fc.property(clocks, clocks, (a, b) => {
         expect(countAhead(a, b)).toBe(size(merged(a, b)) - size(b));
         expect(countAhead(a, b) === 0).toBe(covers(b, a));
@@ -61,8 +61,8 @@ describe('laws', () => {
     );
   });
 
-  test('hashes are equal exactly when clocks and roots are', () => {
-    fc.assert(
+  test('hashes are equal exactly when clocks and roots are', async () => {
+    await fc.assert(
       fc.property(clocks, clocks, (a, b) => {
         const same = covers(a, b) && covers(b, a);
         const other = Uint8Array.of(...root.subarray(1), 1);
@@ -75,8 +75,8 @@ describe('laws', () => {
 });
 
 describe('bytes', () => {
-  test('a clock has one encoding, whatever the order of its entries', { tags: 'rest' }, () => {
-    fc.assert(
+  test('a clock has one encoding, whatever the order of its entries', { tags: 'rest' }, async () => {
+    await fc.assert(
       fc.property(clocks, clock => {
         const bytes = encoded(clock);
         expect(encoded(new Map([...clock].reverse()))).toEqual(bytes);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decode, Writer } from '../base/codec.ts';
 import { readValue, storable, valueKey, writeValue, type Value } from './value.ts';
@@ -23,8 +23,8 @@ function bytesOf(value: Value): Uint8Array {
   return writer.finish();
 }
 
-test('a value is read back as it was written, and equal values have equal bytes', () => {
-  fc.assert(
+test('a value is read back as it was written, and equal values have equal bytes', async () => {
+  await fc.assert(
     fc.property(values, value => {
       const copy = storable(value);
       expect(storable(copy)).toStrictEqual(copy);
@@ -45,8 +45,8 @@ test('a key called __proto__ is a key like any other', () => {
   expect((value as { admin?: boolean }).admin).toBeUndefined();
 });
 
-test('any bytes decode to a value or an error, and each value has one encoding', () => {
-  fc.assert(
+test('any bytes decode to a value or an error, and each value has one encoding', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 64 }), bytes => {
       const read = decode(bytes, reader => readValue(reader));
       if (!read.ok) return;

@@ -1,5 +1,5 @@
 /** Phi, suspicion and local health, against published figures. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '../base/ids.ts';
 import { LocalHealth } from './local-health.ts';
@@ -21,9 +21,9 @@ test('[MEM1] phi has the values of Pekko’s specification test: mean 1 s, devia
     expect(Math.abs(phiOf(elapsedMs, 1000, 100) - phi)).toBeLessThanOrEqual(0.1);
 });
 
-test('[MEM1] phi is finite, at least 0, and never falls while nothing is heard', () => {
+test('[MEM1] phi is finite, at least 0, and never falls while nothing is heard', async () => {
   const ms = fc.integer({ min: 0, max: 10_000_000 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       ms,
       ms,
@@ -42,11 +42,11 @@ test('[MEM1] phi is finite, at least 0, and never falls while nothing is heard',
   );
 });
 
-test('[MEM2] mean and deviation are those of the last intervals, as an obvious model has them', () => {
+test('[MEM2] mean and deviation are those of the last intervals, as an obvious model has them', async () => {
   const meanOf = (list: readonly number[]) => list.reduce((sum, each) => sum + each, 0) / list.length;
   const deviationOf = (list: readonly number[]) =>
     Math.max(100, Math.sqrt(meanOf(list.map(each => (each - meanOf(list)) ** 2))));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 1, max: 2500 }), { maxLength: 30 }), intervals => {
       const phi = new PhiAccrual({ ...config, windowMax: 12, sampleBelow: Infinity }, 0);
       let nowMs = 0;

@@ -1,5 +1,5 @@
 /** The conditioner: each setting alone, then the laws of all together. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clearCondition, reorderHoldMs, type Condition } from './condition.ts';
 import {
@@ -309,8 +309,8 @@ describe('laws', () => {
   test(
     '[NET19] submitted and duplicated frames are delivered, dropped or held, each exactly once',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.integer(), fc.array(step, { maxLength: 120 }), fc.boolean(), (seed, steps, drain) => {
           const conditioner = new Conditioner(seed);
           const { submitted, log } = play(conditioner, steps, drain);
@@ -326,8 +326,8 @@ describe('laws', () => {
     },
   );
 
-  test('[NET15] data frames of one direction never overtake each other', () => {
-    fc.assert(
+  test('[NET15] data frames of one direction never overtake each other', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.array(step, { maxLength: 120 }), (seed, steps) => {
         const { log } = play(new Conditioner(seed), steps, true);
         const lastOf = new Map<string, number>();
@@ -342,8 +342,8 @@ describe('laws', () => {
     );
   });
 
-  test('[NET20] the same seed and inputs give the same arrivals', () => {
-    fc.assert(
+  test('[NET20] the same seed and inputs give the same arrivals', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.array(step, { maxLength: 80 }), (seed, steps) => {
         expect(play(new Conditioner(seed), steps, true)).toEqual(play(new Conditioner(seed), steps, true));
       }),
@@ -351,8 +351,8 @@ describe('laws', () => {
     );
   });
 
-  test('[NET20] what happens on one link or direction does not change another’s draws', () => {
-    fc.assert(
+  test('[NET20] what happens on one link or direction does not change another’s draws', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.array(step, { maxLength: 80 }), (seed, steps) => {
         const onA = steps.filter(one => !('link' in one) || one.link === 'a');
         const only = (log: readonly Arrival[]): unknown =>
@@ -385,11 +385,11 @@ describe('laws', () => {
   test(
     '[NET17] within any window no more bytes arrive than the bandwidth allows, and one frame',
     { tags: 'rest' },
-    () => {
+    async () => {
       const frames = fc.array(fc.tuple(fc.nat(60), lane, fc.integer({ min: 4, max: 400 })), {
         maxLength: 60,
       });
-      fc.assert(
+      await fc.assert(
         fc.property(fc.integer(), frames, fc.constantFrom(0, 0.5), (seed, list, duplicate) => {
           const conditioner = new Conditioner(seed);
           const rate = 2000;

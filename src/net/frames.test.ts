@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { concatBytes, fromHex, toHex } from '../base/bytes.ts';
 import { frameBytesMax, messageBytesMax, openReassembliesMax, reassemblyTimeoutMs } from '../base/limits.ts';
@@ -29,8 +29,8 @@ describe('encoding', () => {
     expect(frames.map(frame => toHex(frame.subarray(0, 4)))).toEqual(['11ac0200', '10ac0201', '12ac0202']);
   });
 
-  test('[NET1] frames and what they are put together to are the message', { tags: 'rest' }, () => {
-    fc.assert(
+  test('[NET1] frames and what they are put together to are the message', { tags: 'rest' }, async () => {
+    await fc.assert(
       fc.property(fc.nat(5 * frameBytesMax), fc.nat(2 ** 40), (length, messageId) => {
         const message = messageOf(length);
         const frames = encodeFrames(message, messageId);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   introductionBytesMax,
@@ -192,10 +192,10 @@ describe('introductions', () => {
     expect(crowds).toBeGreaterThan(0);
   });
 
-  test('[NET123] whatever bytes come, nothing throws', { tags: 'rest' }, () => {
+  test('[NET123] whatever bytes come, nothing throws', { tags: 'rest' }, async () => {
     const core = new Introductions(ana, new SeededRandom(1));
     core.linkUp(bo, 0);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...words),
         fc.uint8Array({ maxLength: 60 }),

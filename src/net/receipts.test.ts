@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { counterMax } from '../base/limits.ts';
 import { encodeFrames } from './frames.ts';
@@ -13,8 +13,8 @@ import {
   relayedReceiptBytesMin,
 } from './receipts.ts';
 
-test('[NET113] a receipt says its total, and is no frame of a message', () => {
-  fc.assert(
+test('[NET113] a receipt says its total, and is no frame of a message', async () => {
+  await fc.assert(
     fc.property(
       fc.maxSafeNat().filter(total => total <= counterMax),
       total => {
@@ -24,7 +24,7 @@ test('[NET113] a receipt says its total, and is no frame of a message', () => {
       },
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40_000 }), bytes => {
       expect(encodeFrames(bytes, 1).some(isReceipt)).toBe(false);
     }),
@@ -46,8 +46,8 @@ test('[NET113] an end of frame version 1 refuses a receipt as a frame of an unkn
 test(
   '[NET113] whatever follows the header, decoding never throws, and takes nothing but a total',
   { tags: 'rest' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 24 }), bytes => {
         const decoded = decodeReceipt(Uint8Array.from([0x20, ...bytes]));
         if (decoded.ok) expect(encodeReceipt(decoded.value).length).toBeLessThanOrEqual(1 + bytes.length);

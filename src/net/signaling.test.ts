@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { iceServersMax, retryAfterMsMax, roomPeersMax, signalBytesMax } from '../base/limits.ts';
 import {
@@ -131,11 +131,11 @@ test.each<string[]>([
   expect(decodeServerMessage(text)).toEqual({ ok: false, reason });
 });
 
-test('[NET31] deep nesting and arbitrary JSON never throw', () => {
+test('[NET31] deep nesting and arbitrary JSON never throw', async () => {
   const deep = '['.repeat(30_000) + ']'.repeat(30_000);
   expect(decodeClientMessage(deep).ok).toBe(false);
   expect(decodeClientMessage(`{"type":${deep}}`).ok).toBe(false);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.json(), fc.string()), text => {
       expect(decodeClientMessage(text).ok).toBe(false);
       expect(decodeServerMessage(text).ok).toBe(false);

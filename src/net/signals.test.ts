@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dialSignalsMax, iceCandidateLengthMax } from '../base/limits.ts';
 import { SeededRandom } from '../base/random.ts';
@@ -156,8 +156,8 @@ test('[NET109] a later offer may not change the fingerprint, and signals of one 
   expect(gate.refuses(candidate)).toBe('too-many');
 });
 
-test('[NET108] whatever text a description is, reading it never throws', () => {
-  fc.assert(
+test('[NET108] whatever text a description is, reading it never throws', async () => {
+  await fc.assert(
     fc.property(fc.string(), fc.nat(40), (text, at) => {
       const described = sdp(line('AB').slice(0, at) + text + line('AB').slice(at));
       const read = fingerprintOf(described);

@@ -59,8 +59,8 @@ function reachedFrom(
   return lit;
 }
 
-test('an event’s effects are exactly the events reachable from it', () => {
-  fc.assert(
+test('an event’s effects are exactly the events reachable from it', async () => {
+  await fc.assert(
     fc.property(recordings, recording => {
       const finder = new CauseFinder(recording);
       for (const knot of recording.knots) {
@@ -72,8 +72,8 @@ test('an event’s effects are exactly the events reachable from it', () => {
   );
 });
 
-test('an event is among the causes of each of its effects', { tags: 'rest' }, () => {
-  fc.assert(
+test('an event is among the causes of each of its effects', { tags: 'rest' }, async () => {
+  await fc.assert(
     fc.property(recordings, recording => {
       const finder = new CauseFinder(recording);
       const [knots, messages] = [recording.knots, recording.messages];

@@ -33,8 +33,8 @@ test('a link opens its experiment, with a protocol or without', () => {
   }
 });
 
-test('a link opens the same experiment, at the same moment', { tags: 'rest' }, () => {
-  fc.assert(
+test('a link opens the same experiment, at the same moment', { tags: 'rest' }, async () => {
+  await fc.assert(
     fc.property(moments, ([experiment, atMs]) => {
       expect(openLink(linkTo({ experiment, atMs, hash }))).toEqual({
         type: 'moment',
@@ -46,8 +46,8 @@ test('a link opens the same experiment, at the same moment', { tags: 'rest' }, (
   );
 });
 
-test('a link that was cut off or changed is reported as damaged', () => {
-  fc.assert(
+test('a link that was cut off or changed is reported as damaged', async () => {
+  await fc.assert(
     fc.property(moments, fc.nat(), fc.nat(63), ([experiment, atMs], place, by) => {
       const link = linkTo({ experiment, atMs, hash });
       // The first two digits say which version it is.
@@ -60,9 +60,9 @@ test('a link that was cut off or changed is reported as damaged', () => {
   );
 });
 
-test('whatever stands in a fragment, opening it throws nothing', () => {
+test('whatever stands in a fragment, opening it throws nothing', async () => {
   const anything = fc.oneof(fc.string(), fc.uint8Array({ maxLength: 200 }).map(toBase64Url));
-  fc.assert(
+  await fc.assert(
     fc.property(anything, fragment => {
       expect(['damaged', 'newer']).toContain(openLink(fragment).type);
     }),

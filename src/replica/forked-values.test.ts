@@ -3,7 +3,7 @@
  * first and who knew what when they wrote. They read what they would read if the copy had had a
  * name of its own from the beginning.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { share } from '../../scripts/commit.mjs';
 import { toHex } from '../base/bytes.ts';
@@ -258,8 +258,8 @@ const doing: fc.Arbitrary<Doing> = fc.oneof(
 test(
   '[SYNC55] after any edits and deliveries, all end with the same documents, as if the clone had had another replica id',
   { tags: 'slow' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(fc.array(doing, { maxLength: 24 }), doings => {
         const lones = play(doings, true);
         expectEqual(lones);

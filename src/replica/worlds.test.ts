@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { share } from '../../scripts/commit.mjs';
 import { covers } from '../clocks/vector-clock.ts';
@@ -117,14 +117,14 @@ function happen(scene: Scene, event: Happening): void {
 test(
   '[SYNC23] after any faults have healed, all replicas converge, and nothing that was stored is lost',
   { tags: 'rest' },
-  () => {
+  async () => {
     const scenes = fc.record({
       seed: fc.nat(),
       devices: fc.integer({ min: 2, max: 4 }),
       secondTab: fc.boolean(),
       events: fc.array(happenings, { minLength: 5, maxLength: 40 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(scenes, ({ seed, devices, secondTab, events }) => {
         const scene = new Scene({ replicas: devices, seed });
         if (secondTab) scene.add({ device: 0 });

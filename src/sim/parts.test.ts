@@ -1,5 +1,5 @@
 /** The small parts of the simulator, each beside the obvious way to do it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../base/random.ts';
 import type { TextChange } from '../crdt/text/messages.ts';
@@ -15,8 +15,8 @@ import { Peek, replicaAt, sequenceAt, stampOf } from './sync/peek.ts';
 import { sharedHashing } from './shared-hashing.ts';
 import { isSignedBy, signatureOf } from './signer.ts';
 
-test('events come by time, and those of one time in the order in which they were put in', () => {
-  fc.assert(
+test('events come by time, and those of one time in the order in which they were put in', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(9)), times => {
       const heap = new EventHeap();
       const came: number[] = [];
@@ -104,8 +104,8 @@ describe('the checker’s copy of a text', () => {
     return [mirror, text];
   }
 
-  test('equals the text, and its hash depends on the text and not on its edit history', () => {
-    fc.assert(
+  test('equals the text, and its hash depends on the text and not on its edit history', async () => {
+    await fc.assert(
       fc.property(fc.string(), changes, (start, steps) => {
         const [mirror, text] = applied(start, steps);
         expect(mirror.toString()).toBe(text);

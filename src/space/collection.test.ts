@@ -1,5 +1,5 @@
 /** Collections and undo by gesture, on real spaces. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { eraseAndSync, options, secret } from './erasure/spaces.testing.ts';
 import type { SpaceDocument } from './space-document.ts';
@@ -122,7 +122,7 @@ describe('against a plain model', () => {
         expect(notes.toJSON()).toEqual(model);
       }
     });
-    fc.assert(property, { numRuns: 40 });
+    await fc.assert(property, { numRuns: 40 });
   });
 
   /** What a device has done between two syncs, judged by what it showed before and after. */
@@ -154,7 +154,7 @@ describe('against a plain model', () => {
       const { boards, sync } = await two();
       const actions = fc.array(action, { maxLength: 5 });
       let count = 0;
-      const property = fc.asyncProperty(
+      const property = fc.property(
         fc.array(fc.tuple(actions, actions), { minLength: 3, maxLength: 5 }),
         async rounds => {
           const [ana, bo] = boards(String(count++));

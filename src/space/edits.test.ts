@@ -5,7 +5,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { createSignalingServer, type SignalingServer } from '../../signaling-server/server.ts';
 import type { Value } from '../crdt/value.ts';
@@ -340,7 +340,7 @@ test(
     const all = (space: Space, some = names) => some.map(name => shown(space.document(name)));
 
     await fc.assert(
-      fc.asyncProperty(fc.array(calls, { minLength: 8, maxLength: 12 }), async turns => {
+      fc.property(fc.array(calls, { minLength: 8, maxLength: 12 }), async turns => {
         const run = names.length;
         const pair = [`${String(run)}.0`, `${String(run)}.1`];
         names.push(...pair);

@@ -20,9 +20,9 @@ export async function driveExample(
 ): Promise<string> {
   const cwd = await mkdtemp(join(tmpdir(), 'peerloom-example-'));
   try {
-    const command = ['--import', import.meta.resolve('tsx'), join(root, 'examples', name), ...args];
-    const env = { ...process.env, TSX_TSCONFIG_PATH: join(root, 'tsconfig.node.json') };
-    const running = promisify(execFile)(process.execPath, command, { cwd, env });
+    const sources = new URL('source-imports.testing.ts', import.meta.url).href;
+    const command = ['--import', sources, join(root, 'examples', name), ...args];
+    const running = promisify(execFile)(process.execPath, command, { cwd });
     const driving = drive(running.child).finally(() => running.child.stdin?.end());
     return (await Promise.all([running, driving]))[0].stdout;
   } finally {

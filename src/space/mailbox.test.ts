@@ -30,7 +30,7 @@ let open: Space | undefined;
 
 beforeAll(async () => {
   const args = ['--port', '0', '--host', '127.0.0.1', '--no-stun', '--mailboxes', hostFolder];
-  server = spawn(process.execPath, ['--import', 'tsx', 'signaling-server/main.ts', ...args]);
+  server = spawn(process.execPath, ['signaling-server/main.ts', ...args]);
   for (const stream of [server.stdout, server.stderr])
     stream?.on('data', (chunk: Buffer) => (logs += String(chunk)));
   await vi.waitFor(() => expect(logs).toContain('Ctrl+C'), soon);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { TestNetwork } from './testing.ts';
 import { diffText } from './text-diff.ts';
@@ -10,12 +10,12 @@ const patched = (before: string, after: string): string =>
     return next;
   }, before);
 
-test('the changes give the new text, and never split a character', () => {
+test('the changes give the new text, and never split a character', async () => {
   const texts = fc.string({
     unit: fc.constantFrom('a', 'b', ' ', '\n', '😀', '😁', '𝒜', '字', 'x'.repeat(33)),
     size: 'medium',
   });
-  fc.assert(fc.property(texts, texts, (before, after) => patched(before, after) === after));
+  await fc.assert(fc.property(texts, texts, (before, after) => patched(before, after) === after));
 });
 
 test('only what differs is replaced, in any script and among thousands of edits', { tags: 'rest' }, () => {
@@ -62,7 +62,10 @@ test(
       append: (line: string) => line.replace('\n', ' please\n'),
     };
     const kinds = Object.keys(edits) as (keyof typeof edits)[];
-    const plans = fc.sample(fc.array(fc.tuple(fc.nat(1), fc.constantFrom(...kinds)), { minLength: 3 }), 100);
+    const plans = await fc.sample(
+      fc.array(fc.tuple(fc.nat(1), fc.constantFrom(...kinds)), { minLength: 3 }),
+      { numRuns: 100 },
+    );
     const textOf = (plan: (typeof plans)[number], ...authors: number[]): string =>
       plan
         .map(([who, kind], n) => edits[authors.includes(who) ? kind : 'keep'](`buy item${n} today\n`))

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { DocumentMap } from '../crdt/document/handles/map.ts';
 import { DocumentController } from './lit.ts';
@@ -54,7 +54,7 @@ describe('undo', () => {
   test('walks back through every earlier snapshot, and redo forward again', { tags: 'slow' }, async () => {
     const space = await alone();
     let runs = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(transactions, all => {
         const document = space.document(`run ${runs++}`);
         const seen = [document.toJSON()];
@@ -83,7 +83,7 @@ describe('undo', () => {
   test('of two people at once converges, and their snapshots stay true', { tags: 'rest' }, async () => {
     const [ana, bo, agree] = await two();
     await fc.assert(
-      fc.asyncProperty(transactions, transactions, async (...both) => {
+      fc.property(transactions, transactions, async (...both) => {
         for (const round of [0, 1]) {
           for (const [at, document] of [ana, bo].entries())
             for (const edits of both[at]) {

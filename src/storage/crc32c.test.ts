@@ -20,8 +20,8 @@ test('the sums that RFC 3720 gives', () => {
   expect(crc32c(Uint8Array.from({ length: 32 }, (_, n) => n))).toBe(0x46dd794e);
 });
 
-test('eight bytes a step give what bit by bit gives, in one piece and in parts', () => {
-  fc.assert(
+test('eight bytes a step give what bit by bit gives, in one piece and in parts', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat(100), (bytes, cut) => {
       expect(crc32c(bytes)).toBe(obvious(bytes));
       expect(crc32c(bytes.subarray(cut), crc32c(bytes.subarray(0, cut)))).toBe(obvious(bytes));

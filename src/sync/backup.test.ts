@@ -37,11 +37,11 @@ test('[SYNC42] golden bytes of version 1', () => {
   );
 });
 
-test('[SYNC42] no bytes make it throw, or allocate anything for what is not there', () => {
+test('[SYNC42] no bytes make it throw, or allocate anything for what is not there', async () => {
   const whole = encodeBackup(backup);
   for (let length = 0; length < whole.length; length++)
     expect(decodeBackup(whole.subarray(0, length)).ok).toBe(false);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), bytes => {
       decodeBackup(bytes);
       decodeFile(nobleCrypto, storageKey, bytes);

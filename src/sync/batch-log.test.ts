@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { BatchId, ReplicaId, SpaceId } from '../base/ids.ts';
 import { waitingBatchesMax, waitingBytesMax } from '../base/limits.ts';
@@ -81,14 +81,14 @@ const histories = fc
   });
 
 describe('delivery', () => {
-  test('[SYNC6] whatever the order of arrival, all are delivered, each after what it builds on', () => {
-    fc.assert(
-      fc.property(histories, fc.infiniteStream(fc.nat()), (batches, draws) => {
+  test('[SYNC6] whatever the order of arrival, all are delivered, each after what it builds on', async () => {
+    await fc.assert(
+      fc.property(histories, fc.iterator(fc.nat(), { minLength: Infinity }), (batches, draws) => {
         const log = new BatchLog(nobleCrypto);
         const order: Batch[] = [];
         const left = [...batches];
         while (left.length > 0) {
-          const [batch] = left.splice(draws.next().value % left.length, 1);
+          const [batch] = left.splice(Number(draws.next().value) % left.length, 1);
           expect(['delivered', 'waiting']).toContain(log.admit(batch!, one => order.push(one)));
           expect(log.admit(batch!, () => expect.fail('delivered twice'))).toBe('known');
         }
@@ -106,8 +106,8 @@ describe('delivery', () => {
     );
   });
 
-  test('[SYNC6] the frontier is the set of batches that no known batch depends on', () => {
-    fc.assert(
+  test('[SYNC6] the frontier is the set of batches that no known batch depends on', async () => {
+    await fc.assert(
       fc.property(histories, batches => {
         const log = new BatchLog(nobleCrypto);
         for (const batch of batches) log.admit(batch, () => undefined);

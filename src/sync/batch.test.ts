@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { concatBytes, fromHex, toHex } from '../base/bytes.ts';
 import { Writer } from '../base/codec.ts';
@@ -157,8 +157,8 @@ describe('released bytes', () => {
 });
 
 describe('laws', () => {
-  test('encoding and decoding are inverse', { tags: 'rest' }, () => {
-    fc.assert(
+  test('encoding and decoding are inverse', { tags: 'rest' }, async () => {
+    await fc.assert(
       fc.property(batches, batch => {
         expect(read(batch.bytes)).toEqual(batch);
       }),
@@ -166,8 +166,8 @@ describe('laws', () => {
     );
   });
 
-  test('[SYNC9] every truncation and every extension is refused', { tags: 'rest' }, () => {
-    fc.assert(
+  test('[SYNC9] every truncation and every extension is refused', { tags: 'rest' }, async () => {
+    await fc.assert(
       fc.property(batches, fc.uint8Array({ minLength: 1, maxLength: 4 }), (batch, more) => {
         for (let cut = 0; cut < batch.bytes.length; cut++) {
           expect(decodeBatch(nobleCrypto, batch.bytes.subarray(0, cut)).ok).toBe(false);
@@ -178,8 +178,8 @@ describe('laws', () => {
     );
   });
 
-  test('[SYNC2] the id depends on everything but the signature', () => {
-    fc.assert(
+  test('[SYNC2] the id depends on everything but the signature', async () => {
+    await fc.assert(
       fc.property(batches, fc.nat(), fc.nat(7), (batch, at, bit) => {
         const flipped = batch.bytes.slice();
         const index = at % flipped.length;
@@ -190,8 +190,8 @@ describe('laws', () => {
     );
   });
 
-  test('[SYNC9] no bytes make it throw', () => {
-    fc.assert(
+  test('[SYNC9] no bytes make it throw', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 60, maxLength: 400 }), bytes => {
         decodeBatch(nobleCrypto, bytes);
         decodeBatch(nobleCrypto, concatBytes(Uint8Array.of(1), bytes));

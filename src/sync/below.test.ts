@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Author } from '../replica/lone.testing.ts';
 import type { BatchId } from '../base/ids.ts';
@@ -27,9 +27,9 @@ const turns = fc.array(fc.record({ by: fc.nat(3), seen: fc.nat(15) }), { minLeng
 test(
   '[SYNC112] a peer’s latest batch ids and batch count determine exactly what it lacks',
   { tags: 'rest' },
-  () => {
-    fc.assert(
-      fc.property(turns, fc.infiniteStream(fc.boolean()), (some, chance) => {
+  async () => {
+    await fc.assert(
+      fc.property(turns, fc.iterator(fc.boolean(), { minLength: Infinity }), (some, chance) => {
         const log = written(some);
         const part = new BatchLog(nobleCrypto);
         const all = [...log.delivered] as Batch[];

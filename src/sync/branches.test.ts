@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { BatchId, ReplicaId, SpaceId } from '../base/ids.ts';
 import { branchesMax } from '../base/limits.ts';
@@ -93,13 +93,13 @@ describe('forked logs', () => {
   test(
     '[SYNC53] branch ids and version vectors depend only on the set of batches, whichever branch came first',
     { tags: 'rest' },
-    () => {
-      fc.assert(
-        fc.property(trees, fc.infiniteStream(fc.nat()), (batches, draws) => {
+    async () => {
+      await fc.assert(
+        fc.property(trees, fc.iterator(fc.nat(), { minLength: Infinity }), (batches, draws) => {
           const log = new BatchLog(nobleCrypto);
           const left = [...batches];
           while (left.length > 0) {
-            const [batch] = left.splice(draws.next().value % left.length, 1);
+            const [batch] = left.splice(Number(draws.next().value) % left.length, 1);
             expect(['delivered', 'waiting']).toContain(log.admit(batch as Batch, () => undefined));
           }
           const { names, clock } = model(batches);
@@ -122,8 +122,8 @@ describe('forked logs', () => {
     },
   );
 
-  test('[SYNC53] version vectors updated from the reported forks equal that of the log', () => {
-    fc.assert(
+  test('[SYNC53] version vectors updated from the reported forks equal that of the log', async () => {
+    await fc.assert(
       fc.property(trees, batches => {
         const clock = new Map<ReplicaId, number>();
         const split = ({ log: name, at, branch }: Split) => {
@@ -141,8 +141,8 @@ describe('forked logs', () => {
     );
   });
 
-  test('[SYNC54] by version vectors alone, a replica that knows some branches of a forked log gets everything that it lacks', () => {
-    fc.assert(
+  test('[SYNC54] by version vectors alone, a replica that knows some branches of a forked log gets everything that it lacks', async () => {
+    await fc.assert(
       fc.property(
         trees,
         trees.map(all => all.length),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fromHex } from '../base/bytes.ts';
 import { replicaIdOf } from '../base/ids.ts';
@@ -75,8 +75,8 @@ describe('a certificate', () => {
     return certificateHolds(nobleCrypto, under, withSignature(id, of, body, unsigned, new Uint8Array(64)));
   };
 
-  test('[SYNC4] holds for what it says, and for nothing else', () => {
-    fc.assert(
+  test('[SYNC4] holds for what it says, and for nothing else', async () => {
+    await fc.assert(
       fc.property(
         fc.nat(100),
         fc.nat(100),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { utf8 } from '../base/bytes.ts';
 import { replicaIdOf, type BatchId, type ReplicaId } from '../base/ids.ts';
@@ -113,8 +113,8 @@ describe('closing a log by the certificate of its successor', () => {
   test(
     '[SYNC66] omitting closed logs from a version vector and restoring them is lossless, at any point in a chain of logs',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(
           fc.array(fc.record({ count: fc.integer({ min: 1, max: 4 }), cut: fc.nat(3) }), { maxLength: 6 }),
           fc.nat(30),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '../base/ids.ts';
 import { Author } from '../replica/lone.testing.ts';
@@ -25,8 +25,8 @@ const step = fc.oneof(
   fc.record({ type: fc.constant('clear' as const) }),
 );
 
-test('a peer’s incrementally tracked version vector gives the same counts as a full recount, whatever is acknowledged and delivered', () => {
-  fc.assert(
+test('a peer’s incrementally tracked version vector gives the same counts as a full recount, whatever is acknowledged and delivered', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), steps => {
       const log = new BatchLog(nobleCrypto);
       const held = new HeldClock(log);

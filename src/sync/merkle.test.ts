@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { commitSeed, fuzzRuns } from '../../scripts/commit.mjs';
 import { toHex } from '../base/bytes.ts';
@@ -30,9 +30,9 @@ describe('the tree', () => {
     expect(tree.root.hash()).toEqual(treeOf(all).root.hash());
   });
 
-  test('[SYNC32] is a set: adding, taking away and asking agree with one', () => {
+  test('[SYNC32] is a set: adding, taking away and asking agree with one', async () => {
     const steps = fc.array(fc.tuple(fc.boolean(), keys), { maxLength: 200 });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, all => {
         const tree = new MerkleTree(nobleCrypto);
         const model = new Set<Key>();
@@ -50,14 +50,14 @@ describe('the tree', () => {
     );
   });
 
-  test('[SYNC32] its root follows from the set alone, whatever came and went in which order', () => {
-    fc.assert(
-      fc.property(sets, sets, fc.infiniteStream(fc.nat()), (kept, gone, draws) => {
+  test('[SYNC32] its root follows from the set alone, whatever came and went in which order', async () => {
+    await fc.assert(
+      fc.property(sets, sets, fc.iterator(fc.nat(), { minLength: Infinity }), (kept, gone, draws) => {
         const tree = treeOf(gone);
         tree.root.hash();
         const left = [...kept];
         while (left.length > 0) {
-          const [key] = left.splice(draws.next().value % left.length, 1);
+          const [key] = left.splice(Number(draws.next().value) % left.length, 1);
           tree.add(key as Key);
           if (left.length % 7 === 0) tree.root.hash();
         }
@@ -67,8 +67,8 @@ describe('the tree', () => {
     );
   });
 
-  test('[SYNC32] two sets that differ have roots that differ', () => {
-    fc.assert(
+  test('[SYNC32] two sets that differ have roots that differ', async () => {
+    await fc.assert(
       fc.property(sets, sets, (a, b) => {
         const same = [...a].sort().join() === [...b].sort().join();
         expect(toHex(treeOf(a).root.hash()) === toHex(treeOf(b).root.hash())).toBe(same);
@@ -76,8 +76,8 @@ describe('the tree', () => {
     );
   });
 
-  test('[SYNC32] a part of it is what the tree of that part would be', () => {
-    fc.assert(
+  test('[SYNC32] a part of it is what the tree of that part would be', async () => {
+    await fc.assert(
       fc.property(sets, fc.constantFrom('', 'a', 'aa', 'aaaaa', '0', 'f3', 'a'.repeat(20)), (all, prefix) => {
         const part = all.filter(key => key.startsWith(prefix)).sort();
         const subtree = treeOf(all).at(prefix);
@@ -93,8 +93,8 @@ describe('the tree', () => {
 });
 
 describe('a comparison of two Merkle trees', () => {
-  test('[SYNC33] tells each side exactly what it lacks', { tags: 'rest' }, () => {
-    fc.assert(
+  test('[SYNC33] tells each side exactly what it lacks', { tags: 'rest' }, async () => {
+    await fc.assert(
       fc.property(sets, sets, sets, (both, mine, theirs) => {
         const [a, b] = [treeOf([...both, ...mine]), treeOf([...both, ...theirs])];
         const { lacks, isCut } = walk([a, b]);

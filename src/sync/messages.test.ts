@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { concatBytes, toHex } from '../base/bytes.ts';
 import type { BatchId, ReplicaId } from '../base/ids.ts';
@@ -111,8 +111,8 @@ describe('laws', () => {
   test(
     'encoding and decoding are inverse; every truncation and every extension is refused',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(messages, message => {
           const bytes = encodeSyncMessage(message);
           expect(decodeSyncMessage(bytes)).toEqual({ ok: true, value: message });
@@ -126,8 +126,8 @@ describe('laws', () => {
     },
   );
 
-  test('[SYNC9] no bytes make it throw', () => {
-    fc.assert(
+  test('[SYNC9] no bytes make it throw', async () => {
+    await fc.assert(
       fc.property(fc.nat(9), fc.uint8Array({ maxLength: 60 }), (code, bytes) => {
         decodeSyncMessage(concatBytes(Uint8Array.of(code), bytes));
       }),

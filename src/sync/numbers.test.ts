@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Numbers } from './numbers.ts';
 
@@ -6,8 +6,8 @@ const ascending = fc
   .uniqueArray(fc.nat(2 ** 32 - 1), { maxLength: 200 })
   .map(some => some.sort((a, b) => a - b));
 
-test('numbers behave like an array, and what is cut off goes on as its own row', () => {
-  fc.assert(
+test('numbers behave like an array, and what is cut off goes on as its own row', async () => {
+  await fc.assert(
     fc.property(ascending, fc.nat(200), fc.nat(2 ** 32 - 1), (array, cut, number) => {
       const numbers = new Numbers();
       for (const one of array) numbers.push(one);

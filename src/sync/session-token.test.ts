@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../base/ids.ts';
 import { countAhead, covers, mergeInto, type VectorClock } from '../clocks/vector-clock.ts';
@@ -22,8 +22,8 @@ const missing = (session: SessionToken, at: VectorClock) =>
   missingFrom(session, seen => countAhead(seen, at));
 
 describe('[SYNC59] a session token', () => {
-  test('is satisfied by a replica exactly when its clock covers all that was read and written', () => {
-    fc.assert(
+  test('is satisfied by a replica exactly when its clock covers all that was read and written', async () => {
+    await fc.assert(
       fc.property(token, clock, (session, at) => {
         const all = covers(at, session.reads) && covers(at, session.writes);
         expect(brokenBy(session, at).length === 0).toBe(all);
@@ -32,8 +32,8 @@ describe('[SYNC59] a session token', () => {
     );
   });
 
-  test('is monotonic: a replica that fails it still fails it after more reads or writes', () => {
-    fc.assert(
+  test('is monotonic: a replica that fails it still fails it after more reads or writes', async () => {
+    await fc.assert(
       fc.property(
         token,
         clock,
@@ -53,8 +53,8 @@ describe('[SYNC59] a session token', () => {
     );
   });
 
-  test('does not depend on the order of what was read', () => {
-    fc.assert(
+  test('does not depend on the order of what was read', async () => {
+    await fc.assert(
       fc.property(token, clock, clock, (session, a, b) => {
         const [one, other] = [afterRead(afterRead(session, a), b), afterRead(afterRead(session, b), a)];
         expect(new Map(one.reads)).toEqual(new Map(other.reads));
@@ -63,15 +63,15 @@ describe('[SYNC59] a session token', () => {
     );
   });
 
-  test('goes as bytes, and malformed ones are refused', () => {
-    fc.assert(
+  test('goes as bytes, and malformed ones are refused', async () => {
+    await fc.assert(
       fc.property(token, session => {
         const decoded = decodeSessionToken(encodeSessionToken(session));
         expect(decoded.ok && new Map(decoded.value.reads)).toEqual(new Map(session.reads));
         expect(decoded.ok && new Map(decoded.value.writes)).toEqual(new Map(session.writes));
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 60 }),
         bytes => typeof decodeSessionToken(bytes).ok === 'boolean',
@@ -85,14 +85,14 @@ describe('[SYNC59] a session token', () => {
    * only where the session is kept. The history must have all four guarantees, both in what that
    * person saw and in what each write builds on.
    */
-  test('gives all four session guarantees if only replicas that satisfy it are used', () => {
+  test('gives all four session guarantees if only replicas that satisfy it are used', async () => {
     const step = fc.oneof(
       fc.record({ type: fc.constant('tell' as const), from: fc.nat({ max: 2 }), to: fc.nat({ max: 2 }) }),
       fc.record({ type: fc.constant('read' as const), at: fc.nat({ max: 2 }) }),
       fc.record({ type: fc.constant('write' as const), at: fc.nat({ max: 2 }) }),
       fc.record({ type: fc.constant('others' as const), at: fc.nat({ max: 2 }) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), steps => {
         const copies = [0, 1, 2].map((): VectorClock => new Map());
         let session = newSession;

@@ -79,7 +79,7 @@ test(
     ]);
     expect(controlsOf('ws-panel')).not.toContain('Ana: more');
     await page.getByRole('button', { name: 'Plan: more' }).click();
-    await expect.element(page.getByRole('menu')).toHaveTextContent(/^Print Pin Export…$/);
+    await expect.element(page.getByRole('menu')).toMatchTextContent(/^Print Pin Export…$/);
     await userEvent.keyboard('{Escape}');
     await page.getByRole('button', { name: 'Commands' }).click();
     await expect.element(page.getByRole('option', { name: 'Export…' })).toBeInTheDocument();

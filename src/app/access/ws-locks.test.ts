@@ -126,8 +126,8 @@ describe('removing a device', () => {
       await remove('Eli');
       await expect
         .element(undecided(unmet))
-        .toHaveTextContent(/Came .* by Eli’s link · never online with you/);
-      await expect.element(undecided('Dee')).toHaveTextContent('over 90 days');
+        .toMatchTextContent(/Came .* by Eli’s link · never online with you/);
+      await expect.element(undecided('Dee')).toMatchTextContent('over 90 days');
       await expect
         .element(box(/^Bo .* by the first link.*Last wrote “<b>cake<\/b>” in “Plan”/))
         .toBeChecked();
@@ -157,7 +157,7 @@ describe('removing a device', () => {
       locks.others = [...locks.others, { ...ana, deviceId: device(7) }];
       session.logged.names.set(device(7), { name: 'Fay', isAlwaysOn: false, wallMs: 0 });
       session.show(session.status(), ['Ana', 'Bo', 'Eli']);
-      await expect.element(undecided('Fay')).toHaveTextContent('Joined just now.');
+      await expect.element(undecided('Fay')).toMatchTextContent('Joined just now.');
       await expect.element(button('Remove Eli')).toBeDisabled();
       await choose('Fay', 'Stays');
       await button('Remove Eli').click();
@@ -191,7 +191,7 @@ describe('removing a device', () => {
     await remove('Eli');
     await leaveOutTheDoubtful();
     await button('Remove Eli').click();
-    await expect.element(page.getByRole('alert')).toHaveTextContent('nothing was changed');
+    await expect.element(page.getByRole('alert')).toMatchTextContent('nothing was changed');
     locks.refusal = undefined;
     await button('Remove Eli').click();
     await expect.poll(stays).toHaveLength(1);
@@ -389,7 +389,7 @@ describe('notices', () => {
     async () => {
       locks.show({ lock: lockOf([0, 1, 2, 3]) });
       open();
-      await expect.element(notice()).toHaveTextContent('Ana removed Dee.');
+      await expect.element(notice()).toMatchTextContent('Ana removed Dee.');
       await notice().getByRole('button', { name: 'Close' }).click();
       reload();
       await expect.element(people()).toBeVisible();
@@ -397,7 +397,7 @@ describe('notices', () => {
       session.metBefore.set(device(3), { profile: { name: 'Eli', colour: 3 }, metMs: 0 });
       session.show(status(together, { peers: [peer(1), peer(2)] }), ['Ana', 'Bo']);
       locks.show({ lock: { ...lockOf([0, 1, 2]), wallMs: signed.wallMs + 1 } });
-      await expect.element(notice()).toHaveTextContent('Ana removed Eli.');
+      await expect.element(notice()).toMatchTextContent('Ana removed Eli.');
     },
   );
 
@@ -408,7 +408,9 @@ describe('notices', () => {
       const name = '<b>Ana</b>';
       locks.show({ offer: { ...signed, name, devices: [0, 1, 2].map(device) } });
       open();
-      await expect.element(notice()).toHaveTextContent(`${name} wants to take over as admin and remove Eli.`);
+      await expect
+        .element(notice())
+        .toMatchTextContent(`${name} wants to take over as admin and remove Eli.`);
       await notice().getByText('Details').click();
       await expect.element(page.getByText('Staying: Ana, Bo, you.')).toBeVisible();
       await button(`Make ${name} the admin`).click();
@@ -430,7 +432,7 @@ describe('notices', () => {
       open();
       await expect
         .element(notice())
-        .toHaveTextContent(/earlier Eli\) wants to take over.*admin, Dee, who was last active/);
+        .toMatchTextContent(/earlier Eli\) wants to take over.*admin, Dee, who was last active/);
       await expect.element(notice().getByRole('button', { name: main })).toHaveClass('primary');
     },
   );
@@ -458,14 +460,14 @@ describe('notices', () => {
     open();
     await expect
       .element(notice())
-      .toHaveTextContent('No longer in it: Dee, Cy (2 devices) and a device you haven’t met.');
+      .toMatchTextContent('No longer in it: Dee, Cy (2 devices) and a device you haven’t met.');
   });
 
   test('a removed device is distinguished from one of the same name that stays', async () => {
     session.logged.names.set(device(6), { name: 'Ana', isAlwaysOn: false, wallMs: 0 });
     locks.show({ lock: lockOf([0, 1, 2, 3]), removed: [device(6)] });
     open();
-    await expect.element(notice()).toHaveTextContent(/removed Ana’s device \w{4} and Dee\./);
+    await expect.element(notice()).toMatchTextContent(/removed Ana’s device \w{4} and Dee\./);
   });
 
   test(
@@ -476,11 +478,11 @@ describe('notices', () => {
       open();
       await expect
         .element(notice())
-        .toHaveTextContent('Ana continued without this device today. Your changes no longer reach Ana');
+        .toMatchTextContent('Ana continued without this device today. Your changes no longer reach Ana');
       await notice().getByRole('button', { name: 'Close' }).click();
       await expect.element(notice()).not.toBeInTheDocument();
       locks.show({ leftBehind: { ...signed, acceptedBy: device(2) } });
-      await expect.element(notice()).toHaveTextContent(/and Bo agreed.*confirms no bookings/);
+      await expect.element(notice()).toMatchTextContent(/and Bo agreed.*confirms no bookings/);
       expect(await accessibilityFaults()).toEqual([]);
       await button('Keep a separate space').click();
       await expect.element(notice()).not.toBeInTheDocument();
@@ -490,7 +492,7 @@ describe('notices', () => {
   test('[LOCK42] a split between two access lists is shown until it is closed', async () => {
     locks.show({ split: signed });
     open();
-    await expect.element(notice()).toHaveTextContent(/split in two.*open its link.*called Ana/);
+    await expect.element(notice()).toMatchTextContent(/split in two.*open its link.*called Ana/);
     await notice().getByRole('button', { name: 'Close' }).click();
     await expect.element(notice()).not.toBeInTheDocument();
   });
@@ -498,10 +500,10 @@ describe('notices', () => {
   test('a device that was left out keeps its page, and waits once a new link is opened', async () => {
     locks.show({ leftOut: signed });
     open();
-    await expect.element(notice()).toHaveTextContent('ask Ana for a new link');
+    await expect.element(notice()).toMatchTextContent('ask Ana for a new link');
     await expect.element(page.getByRole('textbox', { name: 'Page' })).toBeVisible();
     locks.show({ isInvited: true });
-    await expect.element(notice()).toHaveTextContent('Waiting for someone to answer the new link.');
+    await expect.element(notice()).toMatchTextContent('Waiting for someone to answer the new link.');
   });
 
   describe.each(['somebody', 'nobody'])('a restored device that has met %s', met => {
@@ -514,7 +516,7 @@ describe('notices', () => {
       setRestored(session.spaceId, true);
       locks.show({ leftOut: { ...signed, wallMs: Date.now() + offsetMs } });
       open();
-      await expect.element(notice()).toHaveTextContent(text);
+      await expect.element(notice()).toMatchTextContent(text);
     });
   });
 
@@ -544,7 +546,7 @@ describe('admins are asked for a new link', () => {
   test('until there is one, after somebody has replaced a recovery code', async () => {
     locks.show({ replacedCodes: [device(2)] });
     open();
-    await expect.element(notice()).toHaveTextContent('has replaced their recovery code');
+    await expect.element(notice()).toMatchTextContent('has replaced their recovery code');
     await notice().getByRole('button', { name: 'Make a new link…' }).click();
     await expect.element(page.getByText('Make a new link?')).toBeVisible();
   });
@@ -555,7 +557,7 @@ describe('admins are asked for a new link', () => {
     open();
     // The change of access comes first.
     await notice().getByRole('button', { name: 'Close' }).click();
-    await expect.element(notice()).toHaveTextContent('also open what was deleted');
+    await expect.element(notice()).toMatchTextContent('also open what was deleted');
     await notice().getByRole('button', { name: 'Close' }).click();
     reload();
     await expect.element(page.getByRole('button', { name: 'Share' })).toBeVisible();

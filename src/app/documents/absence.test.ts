@@ -38,7 +38,7 @@ describe.each(['light', 'dark'])('%s', scheme => {
     expect(editor.query()).toBeNull();
     expect(await faultsInTheme(scheme)).toEqual([]);
     add();
-    await expect.element(editor).toHaveTextContent('Menu');
+    await expect.element(editor).toMatchTextContent('Menu');
     expect(session.positions.map(place => place.lastDocument)).toEqual([session.firstPage, menu]);
   });
 
@@ -51,7 +51,7 @@ describe.each(['light', 'dark'])('%s', scheme => {
     expect(editor.query()).toBeNull();
     expect(await faultsInTheme(scheme)).toEqual([]);
     await page.getByRole('button', { name: 'Restore', exact: true }).click();
-    await expect.element(editor).toHaveTextContent('Menu');
+    await expect.element(editor).toMatchTextContent('Menu');
   });
 });
 
@@ -61,11 +61,11 @@ test(
   async () => {
     add();
     open();
-    await expect.element(editor).toHaveTextContent('Menu');
+    await expect.element(editor).toMatchTextContent('Menu');
     remove();
     const line = page.getByRole('status').filter({ hasText: 'Yoko deleted it today' });
     await expect.element(line).toBeVisible();
-    await expect.element(editor).toHaveTextContent('Menu');
+    await expect.element(editor).toMatchTextContent('Menu');
     await line.getByRole('button', { name: 'Restore' }).click();
     await expect.element(line).not.toBeInTheDocument();
   },
@@ -92,8 +92,8 @@ test(
     add();
     location.hash = documentHref(session.spaceId, menu);
     session.pageOf(menu).replace(0, 0, '# Menu');
-    await expect.element(editor).toHaveTextContent('Menu');
+    await expect.element(editor).toMatchTextContent('Menu');
     history.back();
-    await expect.element(editor).not.toHaveTextContent('Menu');
+    await expect.element(editor).not.toMatchTextContent('Menu');
   },
 );

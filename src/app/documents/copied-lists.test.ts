@@ -30,8 +30,8 @@ const items = fc.uniqueArray(
   { minLength: 2, selector: ({ title }) => title },
 );
 
-test('whatever Copy writes of a page’s lines is pasted as their words alone', () => {
-  fc.assert(
+test('whatever Copy writes of a page’s lines is pasted as their words alone', async () => {
+  await fc.assert(
     fc.property(items, fc.nat(), (all, skip) => {
       const isItem = (marker = ''): boolean => /^[-*\d]/.test(marker);
       const lines = all.map(({ title, marker, style, isNested }, at) => {
@@ -78,7 +78,7 @@ test.for(['board', 'poll', 'bookings'] as const)(
     const reader = await readerFor(kind);
     const stored = ({ text, style }: { text: string; style: string }): string =>
       text && `${style}${text.replaceAll('|', '\\|')}${style}`;
-    fc.assert(
+    await fc.assert(
       fc.property(rows, fc.nat(), fc.boolean(), (all, skip, hasHead) => {
         const body = all.map(({ title, remark }) => `| ${stored(title)} | ${stored(remark)} |`);
         const lines = ['| Title | Notes |', '| --- | :-: |', ...body];

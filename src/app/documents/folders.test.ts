@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -42,14 +42,14 @@ function space() {
 test(
   'whatever two people move and delete while apart, each document is listed once, in the same place for both',
   { tags: 'rest' },
-  () => {
+  async () => {
     const step = fc.tuple(
       fc.constantFrom('document', 'folder', 'folder', 'delete', 'meet'),
       fc.boolean(),
       fc.nat(2),
       fc.nat(3),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 6, maxLength: 20 }), steps => {
         const { ana, bo, meet } = space();
         for (const [what, isAna, a, b] of steps) {

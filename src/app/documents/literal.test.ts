@@ -1,5 +1,5 @@
 /** Whatever people write as text is that text in Markdown, for our reader and for any other. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { micromark } from 'micromark';
 import { gfmAutolinkLiteral, gfmAutolinkLiteralHtml } from 'micromark-extension-gfm-autolink-literal';
 import { gfmFootnote, gfmFootnoteHtml } from 'micromark-extension-gfm-footnote';
@@ -70,23 +70,27 @@ test('a card title full of Markdown characters is exported so that it renders li
   expect(literal('Ana, at 9:20 (Pier 2)')).toBe('Ana, at 9:20 (Pier 2)');
 });
 
-test('any title is that title in a heading, a list and a table, for every reader', { tags: 'slow' }, () => {
-  fc.assert(
-    fc.property(text, written => {
-      const title = cleanTitle(written);
-      fc.pre(title !== '');
-      const safe = literal(title);
-      const markdown = `# ${safe}\n\n- ${safe}\n\n| a |\n| - |\n| ${safe} |\n`;
-      const wanted = title.replace(same, ' ').trim();
-      for (const page of [ours(markdown), theirs(markdown)]) {
-        expect([...page.children].map(({ localName }) => localName)).toEqual(['h1', 'ul', 'table']);
-        for (const place of ['h1', 'li', 'td']) expect(read(page.querySelector(place))).toBe(wanted);
-        expect(page.querySelector('em, strong, del, code, img, input, sup, br')).toBeNull();
-      }
-    }),
-    { numRuns: 400 },
-  );
-});
+test(
+  'any title is that title in a heading, a list and a table, for every reader',
+  { tags: 'slow' },
+  async () => {
+    await fc.assert(
+      fc.property(text, written => {
+        const title = cleanTitle(written);
+        fc.pre(title !== '');
+        const safe = literal(title);
+        const markdown = `# ${safe}\n\n- ${safe}\n\n| a |\n| - |\n| ${safe} |\n`;
+        const wanted = title.replace(same, ' ').trim();
+        for (const page of [ours(markdown), theirs(markdown)]) {
+          expect([...page.children].map(({ localName }) => localName)).toEqual(['h1', 'ul', 'table']);
+          for (const place of ['h1', 'li', 'td']) expect(read(page.querySelector(place))).toBe(wanted);
+          expect(page.querySelector('em, strong, del, code, img, input, sup, br')).toBeNull();
+        }
+      }),
+      { numRuns: 400 },
+    );
+  },
+);
 
 test('a card’s note means below its card what it means by itself', () => {
   const notes = [
@@ -106,8 +110,8 @@ test('a card’s note means below its card what it means by itself', () => {
   }
 });
 
-test('any comment keeps its lines below its card', { tags: 'rest' }, () => {
-  fc.assert(
+test('any comment keeps its lines below its card', { tags: 'rest' }, async () => {
+  await fc.assert(
     fc.property(fc.array(text, { minLength: 1, maxLength: 6 }), written => {
       const lines = written.map(line => cleanTitle(line));
       fc.pre(lines.some(line => line !== ''));

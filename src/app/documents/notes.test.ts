@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { entriesFor } from '../merge/own-entries.ts';
@@ -71,10 +71,10 @@ test('two devices that convert an old note apart have it once, with both additio
 test(
   'edits inside an old note that two devices converted apart end up where they were made',
   { tags: 'rest' },
-  () => {
+  async () => {
     const words = ['one', 'two', 'three', 'four', 'five', 'six'];
     const place = fc.integer({ min: 1, max: words.length - 1 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uniqueArray(place, { minLength: 2, maxLength: 2 }),
         fc.tuple(fc.boolean(), fc.boolean()),

@@ -1,6 +1,6 @@
 import { EditorState, type ChangeSpec } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import type { ReplicaId } from '../../base/ids.ts';
 import { applyChanges, PlainPage } from '../testing/plain-page.ts';
@@ -56,7 +56,7 @@ class Pair {
   }
 }
 
-test('the texts converge after any local and remote edits during an IME composition', () => {
+test('the texts converge after any local and remote edits during an IME composition', async () => {
   const step = fc.oneof(
     { weight: 4, arbitrary: fc.record({ type: fc.constant('write' as const), edit: someEdit }) },
     { weight: 4, arbitrary: fc.record({ type: fc.constant('receive' as const), edit: someEdit }) },
@@ -65,7 +65,7 @@ test('the texts converge after any local and remote edits during an IME composit
       arbitrary: fc.record({ type: fc.constantFrom('begin' as const, 'end' as const), edit: someEdit }),
     },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(someText, { maxLength: 6 }), fc.array(step, { maxLength: 30 }), (texts, steps) => {
       const pair = new Pair(texts.join('\n'));
       for (const one of steps) {

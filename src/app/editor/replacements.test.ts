@@ -1,6 +1,6 @@
 import { Text } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { replaceLines, replaceText } from './replacements.ts';
 
@@ -16,8 +16,8 @@ const star = new Star();
 const someText = fc.string({ unit: fc.constantFrom('a', ' ', '\n', '\r', '😀', 'ب'), maxLength: 30 });
 const anyPlace = fc.integer({ min: -3, max: 70 });
 
-test('a replacing decoration covers any range except its line breaks, with the widget on its first line', () => {
-  fc.assert(
+test('a replacing decoration covers any range except its line breaks, with the widget on its first line', async () => {
+  await fc.assert(
     fc.property(someText, anyPlace, anyPlace, fc.boolean(), (text, from, to, isShown) => {
       const pieces = replaceText(Text.of(text.split('\n')), from, to, isShown ? star : undefined);
       const covered = new Set<number>();
@@ -32,9 +32,9 @@ test('a replacing decoration covers any range except its line breaks, with the w
   );
 });
 
-test('the editor draws whatever is replaced, in as many lines as the text has', () => {
+test('the editor draws whatever is replaced, in as many lines as the text has', async () => {
   const ranges = fc.array(fc.tuple(anyPlace, anyPlace), { maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(someText, ranges, (text, ranges) => {
       const lines = text.split('\n');
       const pieces = ranges.flatMap(([from, to]) => replaceText(Text.of(lines), from, to, star));

@@ -1,5 +1,5 @@
 import { ChangeSet, Text } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { applyChanges } from '../testing/plain-page.ts';
 import { composedChanges, sequentialChanges } from '../../space/codemirror/text-changes.ts';
@@ -24,8 +24,8 @@ const someChanges = (length: number) =>
 const textAndChanges = someText.chain(text => fc.tuple(fc.constant(text), someChanges(text.length)));
 
 describe('sequentialChanges', () => {
-  test('applied in sequence, the changes give the same text', () => {
-    fc.assert(
+  test('applied in sequence, the changes give the same text', async () => {
+    await fc.assert(
       fc.property(textAndChanges, ([text, specs]) => {
         const before = textOf(text);
         const set = ChangeSet.of(specs, text.length, '\n');
@@ -43,8 +43,8 @@ describe('sequentialChanges', () => {
 });
 
 describe('composedChanges', () => {
-  test('one set makes the same text as all of them in turn', () => {
-    fc.assert(
+  test('one set makes the same text as all of them in turn', async () => {
+    await fc.assert(
       fc.property(
         someText,
         fc.array(fc.tuple(fc.nat(), fc.nat(), someText), { maxLength: 9 }),

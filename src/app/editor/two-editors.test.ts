@@ -3,7 +3,7 @@
  * a page: constructs that are split by line breaks, pasted into each other, half deleted, undone.
  */
 import { runScopeHandlers, type EditorView } from '@codemirror/view';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, inject, test, vi } from 'vitest';
 import '../../ui/tokens.css';
 import { LinkedPage } from '../testing/linked-page.ts';
@@ -189,7 +189,7 @@ test(
       numRuns: 15,
       plugins: [fc.interruptAfterTimeLimit(timeLimitMs, { failOnInterrupt: true })],
     };
-    await fc.assert(fc.asyncProperty(markdown, steps, write), options);
+    await fc.assert(fc.property(markdown, steps, write), options);
     expect(logged).not.toHaveBeenCalled();
   },
 );

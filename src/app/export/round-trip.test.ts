@@ -1,5 +1,5 @@
 /** Whatever is exported comes back with the same text, names and folders. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { newDocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -53,7 +53,7 @@ test.each(['markdown', 'json', 'html'] as const)(
   { tags: 'slow' },
   async format => {
     await fc.assert(
-      fc.asyncProperty(space, async ({ folders, pages }) => {
+      fc.property(space, async ({ folders, pages }) => {
         const first = await openSession();
         const ids: (OpId | undefined)[] = [undefined];
         for (const folder of folders)

@@ -1,6 +1,6 @@
 /** A random space shows the same after a backup and a restore, and after an export and an import. */
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { newDocumentId } from '../../base/ids.ts';
 import { addDocument, removeDocument } from '../../workspace/model/catalogue.ts';
@@ -31,7 +31,7 @@ async function imported(path: string, file: Blob): Promise<TestSession> {
 
 test.each(['markdown', 'json'] as const)('a space comes back from %s', { tags: 'slow' }, async format => {
   await fc.assert(
-    fc.asyncProperty(randomSpace, async space => {
+    fc.property(randomSpace, async space => {
       const first = await openSession();
       await furnish(first, space);
       const { name, blob } = await exported(first, space.name, format);
@@ -43,7 +43,7 @@ test.each(['markdown', 'json'] as const)('a space comes back from %s', { tags: '
 
 test('a space comes back from a backup', { tags: 'slow' }, async () => {
   await fc.assert(
-    fc.asyncProperty(randomSpace, async space => {
+    fc.property(randomSpace, async space => {
       const first = await openSession();
       await furnish(first, space);
       const backup = await first.storage.wholeSpace();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { imageInfo } from './image-info.ts';
 
@@ -26,7 +26,7 @@ test('arbitrary bytes never throw', async () => {
     ['image/png', 'image/jpeg', 'image/webp'].map(type => drawn(type, 20, 20)),
   );
   for (const sample of samples)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(40), fc.nat(60), fc.nat(255), (length, at, value) => {
         const bytes = sample.slice(0, Math.max(length, at));
         bytes[at] = value;
@@ -34,7 +34,7 @@ test('arbitrary bytes never throw', async () => {
         expect(info === undefined || (info.width >= 0 && info.height >= 0)).toBe(true);
       }),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 64 }), bytes => {
       imageInfo(bytes);
     }),

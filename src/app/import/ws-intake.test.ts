@@ -187,7 +187,7 @@ test.each(['bookings', 'poll'] as const)(
     const day = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10).replaceAll('-', '');
     const event = `BEGIN:VEVENT\nUID:1\nDTSTART:${day}T100000Z\nSUMMARY:Rehearsal\nEND:VEVENT`;
     drop(name.element(), new File([`BEGIN:VCALENDAR\nVERSION:2.0\n${event}\nEND:VCALENDAR`], 'choir.ics'));
-    await expect.element(page.getByRole('dialog')).toHaveTextContent('Rehearsal');
+    await expect.element(page.getByRole('dialog')).toMatchTextContent('Rehearsal');
     await userEvent.keyboard('{Escape}');
   },
 );
@@ -224,7 +224,7 @@ test.each(['bookings', 'poll'] as const)(
     await page.getByRole('combobox', { name: 'What does 3/4/2038 mean?' }).selectOptions('day-first');
     await expect
       .element(page.getByRole('group', { name: 'Result' }))
-      .toHaveTextContent(/Sat 3 Apr 2038.*left out:.*“Phone”/);
+      .toMatchTextContent(/Sat 3 Apr 2038.*left out:.*“Phone”/);
     expect(await faultsInTheme('light')).toEqual([]);
     await add.click();
     const cake = {

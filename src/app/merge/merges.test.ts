@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { actsOf, otherName } from './merge-acts.ts';
 import {
@@ -158,8 +158,8 @@ const someEdits = fc.array(
 test(
   'three people write apart: taking back what the others did leaves one’s own text, and everything can come back',
   { tags: 'rest' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(
         fc.string({ maxLength: 40, unit: 'grapheme-ascii' }),
         someEdits,

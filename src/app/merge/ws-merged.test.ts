@@ -79,23 +79,23 @@ test(
   async () => {
     await open(['Ana'], usual);
     const whole = session.page.text();
-    await expect.element(view).toHaveTextContent('Nothing was lost.');
+    await expect.element(view).toMatchTextContent('Nothing was lost.');
     await expect
       .element(places.first())
-      .toHaveTextContent(/Yoko brings the table\..*Keep both Keep only mine Keep only Ana’s/);
+      .toMatchTextContent(/Yoko brings the table\..*Keep both Keep only mine Keep only Ana’s/);
     (button('Keep only mine').element() as HTMLElement).focus();
     await userEvent.keyboard('{Enter}');
     await expectFocus(places.first());
     expect(session.page.text()).toBe(whole.replace(ana, ''));
-    await expect.element(places.first()).toHaveTextContent('Ana’s sentence removed. Undo');
-    await expect.element(places.first()).not.toHaveTextContent('lanterns');
-    await expect.element(view).not.toHaveTextContent('Nothing was lost');
+    await expect.element(places.first()).toMatchTextContent('Ana’s sentence removed. Undo');
+    await expect.element(places.first()).not.toMatchTextContent('lanterns');
+    await expect.element(view).not.toMatchTextContent('Nothing was lost');
     await userEvent.keyboard('{Tab}');
     await expect.poll(() => focused()?.textContent.trim()).toBe('Undo');
     await userEvent.keyboard('{Enter}');
     await expectFocus(places.first());
     expect(session.page.text()).toBe(whole);
-    await expect.element(view).toHaveTextContent('Nothing was lost.');
+    await expect.element(view).toMatchTextContent('Nothing was lost.');
     await userEvent.keyboard('{Escape}');
     await expect.element(view).not.toBeInTheDocument();
   },
@@ -105,18 +105,18 @@ test('“Keep both” changes no text, and the user can choose again', { tags: '
   await open(['Ana'], usual);
   const whole = session.page.text();
   await button('Keep both').click();
-  await expect.element(places.first()).toHaveTextContent('Both kept.');
+  await expect.element(places.first()).toMatchTextContent('Both kept.');
   await button('Choose again').click();
   await button('Keep only Ana’s').click();
-  await expect.element(places.first()).toHaveTextContent('Your sentence removed. Undo');
+  await expect.element(places.first()).toMatchTextContent('Your sentence removed. Undo');
   expect(session.page.text()).toBe(whole.replace(yoko, ''));
 });
 
 test('what only one side deleted can be brought back by name', { tags: 'rest' }, async () => {
   await open(['Ana'], usual);
-  await expect.element(places.last()).toHaveTextContent('Bring knives.');
+  await expect.element(places.last()).toMatchTextContent('Bring knives.');
   await button('Bring back what Ana deleted').click();
-  await expect.element(places.last()).toHaveTextContent('Bring knives. What Ana deleted is back. Undo');
+  await expect.element(places.last()).toMatchTextContent('Bring knives. What Ana deleted is back. Undo');
   expect(session.page.text()).toContain('\n\nBring knives.\n\n');
   await button('Undo').click();
   expect(session.page.text()).not.toContain('knives');
@@ -129,7 +129,7 @@ test(
     await open(['Ana'], usual);
     const at = session.page.text().indexOf('table');
     first.receive([{ from: at, to: at, insert: 'LONG ' }], { name: 'Ana', colour: 2 });
-    await expect.element(places.first()).toHaveTextContent('Yoko brings the LONG table.');
+    await expect.element(places.first()).toMatchTextContent('Yoko brings the LONG table.');
     // Ana keeps only her text, on her device.
     const from = session.page.text().indexOf(' Yoko');
     const long = session.page.text().indexOf('LONG');
@@ -137,8 +137,8 @@ test(
       { from: long + 5, to: long + 11, insert: '' },
       { from, to: long, insert: '' },
     ]);
-    await expect.element(places.first()).toHaveTextContent('Your sentence removed. Undo');
-    await expect.element(view).toHaveTextContent('Some of it has been removed since.');
+    await expect.element(places.first()).toMatchTextContent('Your sentence removed. Undo');
+    await expect.element(view).toMatchTextContent('Some of it has been removed since.');
     await button('Undo').click();
     expect(session.page.text()).toContain('Yoko brings the LONG table.');
   },
@@ -153,5 +153,5 @@ test('several others are “theirs”, and nothing can be done to a page that wa
   );
   await expect.element(view.getByRole('heading', { name: 'A page that was deleted' })).toBeVisible();
   await expect.element(button('Keep only theirs')).not.toBeInTheDocument();
-  await expect.element(view).not.toHaveTextContent('Nothing was lost');
+  await expect.element(view).not.toMatchTextContent('Nothing was lost');
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { alignLogs } from './log-columns.ts';
 
@@ -8,8 +8,8 @@ const log = fc
     Array.from({ length }, (_, at) => ({ index: first + at, term: 1, isCommitted: true })),
   );
 
-test('an index is in one column of all logs, and the longest log shows its end', () => {
-  fc.assert(
+test('an index is in one column of all logs, and the longest log shows its end', async () => {
+  await fc.assert(
     fc.property(fc.array(log, { minLength: 1, maxLength: 8 }), logs => {
       const aligned = alignLogs(logs);
       const shown = aligned.flatMap(({ skipped, cells }) =>

@@ -76,8 +76,8 @@ describe('behaviour', () => {
   test('each link is a row with its state, traffic and controls', { tags: 'rest' }, async () => {
     await open();
     const ana = view().getByRole('row', { name: /^Ana Connected/ });
-    await expect.element(ana).toHaveTextContent('12 ms');
-    await expect.element(ana).toHaveTextContent(/1\.2 kB ↓ in,\s+950 B ↑ out/);
+    await expect.element(ana).toMatchTextContent('12 ms');
+    await expect.element(ana).toMatchTextContent(/1\.2 kB ↓ in,\s+950 B ↑ out/);
     await expect.element(view().getByRole('row', { name: /^Bo No link, 41 s/ })).toBeVisible();
     await expect.element(view().getByRole('img', { name: '1 of 2 links connected.' })).toBeVisible();
     await ana.getByRole('combobox', { name: 'Delay to and from Ana' }).selectOptions('200 ms');

@@ -1,6 +1,6 @@
 /** A long paragraph is parsed in pieces (src/workspace/text/syntax/long-paragraphs.ts), which no view may show. */
 import { TreeFragment, type Tree } from '@lezer/common';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shownText } from '../../workspace/text/shown-text.ts';
 import { markdownParser } from '../../workspace/text/syntax/parser.ts';
@@ -86,8 +86,8 @@ const anyLine = fc
   .map(([start, words, end]) => start + words.join('') + end);
 const anyLines = fc.array(anyLine, { minLength: 20, maxLength: 60 });
 
-test('a paragraph parsed in pieces reads as another parser reads it whole', () => {
-  fc.assert(
+test('a paragraph parsed in pieces reads as another parser reads it whole', async () => {
+  await fc.assert(
     fc.property(anyLines, lines => {
       const text = ['Start', ...lines, 'End'].join('\n');
       const html = htmlOfExport(text).replace(/(?<!<br \/>)\n/g, '<br>');
@@ -98,8 +98,8 @@ test('a paragraph parsed in pieces reads as another parser reads it whole', () =
   );
 });
 
-test('after an edit, the reused pieces read as a new parse does', () => {
-  fc.assert(
+test('after an edit, the reused pieces read as a new parse does', async () => {
+  await fc.assert(
     fc.property(
       anyLines,
       fc.nat(),

@@ -75,7 +75,7 @@ test(
     const dialog = page.getByRole('dialog', { name: 'Is Ana’s device yours, too?' });
     await expect
       .element(dialog)
-      .toHaveTextContent('Then you can cancel on one device what you booked on the other.');
+      .toMatchTextContent('Then you can cancel on one device what you booked on the other.');
     await userEvent.keyboard('{Escape}');
     expect(persons.calls).toEqual([]);
     await choose('Ana', 'This is my other device…');
@@ -84,7 +84,7 @@ test(
     expect(persons.calls).toEqual(['ask 1']);
     persons.ours = [device(0), device(1)];
     session.group.show(session.group.current!);
-    await expect.element(dialog.getByRole('status')).toHaveTextContent('Both devices are yours now.');
+    await expect.element(dialog.getByRole('status')).toMatchTextContent('Both devices are yours now.');
   },
 );
 
@@ -94,7 +94,7 @@ test('another device’s pairing request stays on screen until it is answered', 
   const asked = page.getByRole('region', { name: 'Is this you, too?' });
   await expect
     .element(asked)
-    .toHaveTextContent('Bo (0000) asks from another device: Are you the same person?');
+    .toMatchTextContent('Bo (0000) asks from another device: Are you the same person?');
   await asked.getByRole('button', { name: 'Add it to my devices' }).click();
   await expect.element(asked).not.toBeInTheDocument();
   expect(persons.calls).toEqual(['yes']);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { Finder } from './finder.ts';
@@ -11,14 +11,14 @@ const page = (n: number, text: string) => ({
 });
 
 describe('partsOfPage', () => {
-  test('the parts of a page are its text, piece after piece, at the places they name', () => {
+  test('the parts of a page are its text, piece after piece, at the places they name', async () => {
     const line = fc.oneof(
       fc.string({ maxLength: 60 }),
       fc.constantFrom('# Heading', '', '## Other'),
       fc.nat(20_000).map(length => 'word '.repeat(length / 5)),
       fc.nat(20_000).map(length => 'x'.repeat(length)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line, { maxLength: 12 }), lines => {
         const text = lines.join('\n');
         let end = 0;
@@ -81,10 +81,10 @@ describe('Finder', () => {
     expect(finder.find(query, 50).found.map(({ from, to }) => text.slice(from, to))).toEqual([word]);
   });
 
-  test('[MATCH3] a part of a compound is found after whole words and beginnings, however often it is there', () => {
+  test('[MATCH3] a part of a compound is found after whole words and beginnings, however often it is there', async () => {
     const letters = (minLength: number) =>
       fc.string({ unit: fc.constantFrom(...'abcdeäöß'), minLength, maxLength: 9 });
-    fc.assert(
+    await fc.assert(
       fc.property(letters(3), letters(4), letters(0), (head, part, tail) => {
         const finder = new Finder();
         finder.put(page(1, `xyz${head}${part}${tail} `.repeat(9)));
@@ -128,8 +128,8 @@ describe('Finder', () => {
     expect(finder.find('rope', 50).found).toEqual([]);
   });
 
-  test('no text and no query throws, and every place lies in its document', { tags: 'slow' }, () => {
-    fc.assert(
+  test('no text and no query throws, and every place lies in its document', { tags: 'slow' }, async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: 'binary', maxLength: 300 }),
         fc.string({ unit: 'binary', maxLength: 20 }),

@@ -5,7 +5,7 @@
  *
  * So it has to cost nothing that a typing person notices. An entry holds on to the bytes that were sent or
  * received anyway, and they are read only while the view is open. Recording one takes 0.2 µs and 130 bytes,
- * so with the limits below all of it stays under 4 MB (Node 20 on 2 cores).
+ * so with the limits below all of it stays under 4 MB.
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import { isFileMessage, type LinkId, type TransportEvent } from '../../net/transport.ts';

@@ -44,7 +44,7 @@ test.each(['light', 'dark'])(
     await page.getByRole('button', { name: 'Create a code' }).click();
     await box('Code you were sent').fill('nothing of ours');
     await page.getByRole('button', { name: 'Reply with a code' }).click();
-    await expect.element(page.getByRole('alert')).toHaveTextContent('This code is incomplete');
+    await expect.element(page.getByRole('alert')).toMatchTextContent('This code is incomplete');
     expect(await faultsInTheme(scheme)).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
   },

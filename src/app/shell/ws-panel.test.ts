@@ -73,7 +73,7 @@ describe('keyboard', () => {
     await expect
       .poll(() => slider().element().getAttribute('aria-valuetext'))
       .toMatch(/^Ana, .*, change 2 of 3$/);
-    await expect.element(asItWas()).toHaveTextContent('One. Two.');
+    await expect.element(asItWas()).toMatchTextContent('One. Two.');
     await userEvent.keyboard('{ArrowRight}');
     await expect.element(asItWas()).not.toBeInTheDocument();
   });
@@ -84,15 +84,15 @@ describe('behaviour', () => {
     await open();
     await history().click();
     await expect.element(page.getByRole('button', { name: /9 characters written/ })).toBeVisible();
-    await expect.element(lines().nth(0)).toHaveTextContent('You');
+    await expect.element(lines().nth(0)).toMatchTextContent('You');
     expect(lines().elements()).toHaveLength(2);
     await lines().nth(0).getByRole('button').click();
     // The last one is now.
     await expect.element(asItWas()).not.toBeInTheDocument();
     await lines().nth(1).getByRole('button').click();
-    await expect.element(asItWas()).toHaveTextContent('by Ana');
+    await expect.element(asItWas()).toMatchTextContent('by Ana');
     // All of the first version is new.
-    await expect.element(asItWas()).toHaveTextContent('One. Two.');
+    await expect.element(asItWas()).toMatchTextContent('One. Two.');
     expect(asItWas().element().querySelector('ins')).toBeNull();
     expect(root().querySelector('ws-page')?.inert).toBe(true);
   });

@@ -47,7 +47,7 @@ describe.each(['light', 'dark'])('accessibility, %s', scheme => {
     await page.viewport(390, 780);
     await open();
     session.show(status({ type: 'not-kept', reason: 'full', changes: 2 }, { peers: [peer(1)] }), ['Ana']);
-    await expect.element(page.getByRole('alert')).toHaveTextContent('Not saved:');
+    await expect.element(page.getByRole('alert')).toMatchTextContent('Not saved:');
     expect(await faultsInTheme(scheme)).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(390);
     for (const control of [
@@ -73,7 +73,7 @@ describe.each([
     const line = page.getByRole('status').filter({ hasText: 'not back yet' });
     await expect
       .element(line)
-      .toHaveTextContent('3 changes you saw here before are not back yet. They’re on their way.');
+      .toMatchTextContent('3 changes you saw here before are not back yet. They’re on their way.');
     expect(await accessibilityFaults()).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
     await page.getByRole('button', { name: 'Continue without them' }).click();
@@ -117,11 +117,11 @@ describe('behaviour', () => {
     await open('');
     await expect
       .element(page.getByRole('banner').getByRole('heading', { level: 1 }))
-      .toHaveTextContent('Untitled');
+      .toMatchTextContent('Untitled');
     await userEvent.keyboard('# Ferry');
     await expect
       .element(page.getByRole('banner').getByRole('heading', { level: 1 }))
-      .toHaveTextContent('Ferry');
+      .toMatchTextContent('Ferry');
     expect(document.title).toBe('Ferry · Peerloom');
   });
 
@@ -131,7 +131,7 @@ describe('behaviour', () => {
     await page.getByRole('switch', { name: 'Network' }).click();
     expect(session.calls).toEqual(['network off']);
     await expect.element(page.getByRole('button', { name: 'Offline · 12 changes saved here' })).toBeVisible();
-    await expect.element(page.getByRole('status').first()).toHaveTextContent('You’re offline. Keep writing');
+    await expect.element(page.getByRole('status').first()).toMatchTextContent('You’re offline. Keep writing');
     await expect
       .element(page.getByRole('switch', { name: 'Network' }))
       .toHaveAttribute('aria-checked', 'false');
@@ -189,10 +189,10 @@ describe('behaviour', () => {
   test('an empty space says what it is, and begins with one press', { tags: 'rest' }, async () => {
     await open('');
     const start = page.getByRole('region', { name: 'Getting started' });
-    await expect.element(start).toHaveTextContent('Everything stays on your own devices');
+    await expect.element(start).toMatchTextContent('Everything stays on your own devices');
     expect(await accessibilityFaults()).toEqual([]);
     await page.getByRole('button', { name: 'Packing list' }).click();
-    await expect.element(page.getByRole('textbox', { name: 'Page' })).toHaveTextContent('Rain jacket');
+    await expect.element(page.getByRole('textbox', { name: 'Page' })).toMatchTextContent('Rain jacket');
     await expect.element(start).not.toBeInTheDocument();
     expect(session.page.text()).toContain('# Packing list');
   });
@@ -241,7 +241,7 @@ describe('behaviour', () => {
       keeping: { type: 'keeping', changes: 1 },
     });
     const button = page.getByRole('button', { name: /Saved|Saving/ });
-    await expect.element(button).toHaveTextContent('on 2 of 3 devices');
+    await expect.element(button).toMatchTextContent('on 2 of 3 devices');
     const pill = button.element();
     const shows = async (now: ReturnType<typeof status>, words: string): Promise<void> => {
       session.show(now, ['Ana', 'Bo']);

@@ -99,22 +99,22 @@ test(
     await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');
     await expectFocus(field());
     const chosen = () => page.getByRole('option', { selected: true });
-    await expect.element(chosen()).toHaveTextContent('Plan for Saturday');
+    await expect.element(chosen()).toMatchTextContent('Plan for Saturday');
     await userEvent.keyboard('{ArrowDown}');
-    await expect.element(chosen()).toHaveTextContent('Which harbour?');
+    await expect.element(chosen()).toMatchTextContent('Which harbour?');
     await userEvent.keyboard('{ArrowUp}');
-    await expect.element(chosen()).toHaveTextContent('Plan for Saturday');
+    await expect.element(chosen()).toMatchTextContent('Plan for Saturday');
     await userEvent.keyboard('{ArrowUp}');
-    await expect.element(chosen()).toHaveTextContent('Keyboard shortcuts');
+    await expect.element(chosen()).toMatchTextContent('Keyboard shortcuts');
     // What comes meanwhile does not move what is chosen.
     session.catalogue.transact(catalogue => {
       addDocument(catalogue, newDocumentId(new Uint8Array(16).fill(3)), 'board', 'Another');
     });
     const rail = page.getByRole('link', { name: 'Another', includeHidden: true });
     await expect.element(rail).toBeInTheDocument();
-    await expect.element(chosen()).toHaveTextContent('Keyboard shortcuts');
+    await expect.element(chosen()).toMatchTextContent('Keyboard shortcuts');
     await userEvent.keyboard('netw off');
-    await expect.element(chosen()).toHaveTextContent('Network on or off');
+    await expect.element(chosen()).toMatchTextContent('Network on or off');
     await userEvent.keyboard('{Enter}');
     expect(session.calls).toContain('network off');
     await userEvent.keyboard('{ControlOrMeta>}k{/ControlOrMeta}');

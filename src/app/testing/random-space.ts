@@ -1,5 +1,5 @@
 /** For tests: a random space with every kind of content, and what its screens show. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { toHex } from '../../base/bytes.ts';
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
 import { questionTagOf } from '../../base/sheet-reply.ts';

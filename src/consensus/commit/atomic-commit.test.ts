@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { openBank, type BankDevice, type BankOptions } from '../../sim/commit/bank.ts';
 import { epochMs } from '../../sim/device-clock.ts';
@@ -124,13 +124,13 @@ test('[COMMIT5] finish is repeated until the application has carried it out', ()
 test(
   '[COMMIT6] malformed messages and outsiders are refused, and bad arguments name their cause',
   { tags: 'rest' },
-  () => {
+  async () => {
     const story = new Story().transfer().wait(15);
     const member = story.at(2).process?.commit as AtomicCommit;
     const order: CommitMessage = { type: 'decision', id: '1.1', outcome: 'commit', timestampMs: undefined };
     expect(member.receive(9, encodeCommitMessage(order))).toMatchObject([{ type: 'refused', from: 9 }]);
     const header = fc.nat(9).map(type => [1, type, 1, 1]);
-    fc.assert(
+    await fc.assert(
       fc.property(header, fc.array(fc.nat(4), { maxLength: 7 }), (head, rest) => {
         const bytes = Uint8Array.of(...head, ...rest);
         const decoded = decodeCommitMessage(bytes);

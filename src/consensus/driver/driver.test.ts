@@ -2,7 +2,7 @@
  * One member at work, and several of them together: see SPEC.md. The simulator plays whole groups
  * under faults: src/sim/consensus.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { utf8 } from '../../base/bytes.ts';
 import { clientWaitingMax, snapshotPieceBytes } from '../../base/limits.ts';
@@ -336,13 +336,13 @@ test(
   },
 );
 
-test('[DRIVE13] whatever bytes arrive, nothing throws, and pieces are the same after encoding and decoding', () => {
+test('[DRIVE13] whatever bytes arrive, nothing throws, and pieces are the same after encoding and decoding', async () => {
   const drivers = new Drivers([1, 2, 3]);
   drivers.elect();
   const anything = fc.uint8Array({ maxLength: 60 });
   const framed = fc.tuple(fc.nat(2), anything).map(([type, rest]) => Uint8Array.of(0, type, ...rest));
   const bytes = fc.oneof(anything, framed);
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, frame => {
       drivers.get(1).receive(2, frame);
     }),
@@ -354,7 +354,7 @@ test('[DRIVE13] whatever bytes arrive, nothing throws, and pieces are the same a
     offset: fc.nat(90),
     bytes: fc.uint8Array({ minLength: 1, maxLength: 10 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(piece, frame => {
       expect(decodePiece(encodePiece(frame))).toEqual({ ok: true, value: frame });
     }),

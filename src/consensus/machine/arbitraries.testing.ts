@@ -1,5 +1,5 @@
 /** Random commands over few names, so that they meet. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Command, LogEntry, Operation } from './commands.ts';
 
 const key = fc.constantFrom('a', 'b', 'c', 'ä');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
@@ -58,8 +58,8 @@ test.each(golden.map(([made, hex]) => [made.type === 'request' ? made.command.ty
   },
 );
 
-test('[MACH40] an entry is the same after encoding and decoding', { tags: 'rest' }, () => {
-  fc.assert(
+test('[MACH40] an entry is the same after encoding and decoding', { tags: 'rest' }, async () => {
+  await fc.assert(
     fc.property(entry, made => {
       expect(decodeEntry(encodeEntry(made))).toEqual({ ok: true, value: made });
     }),
@@ -85,10 +85,12 @@ test('[MACH41] what cannot be is not decoded', () => {
 test(
   '[MACH42] whatever bytes come as an entry or as a snapshot, decoding does not throw',
   { tags: 'slow' },
-  () => {
+  async () => {
     const random = new SeededRandom('machine bytes');
-    const entries = fc.sample(entry, 200).map(encodeEntry);
-    const snapshots = fc.sample(fc.array(command, { minLength: 5, maxLength: 30 }), 100).map(made => {
+    const entries = (await fc.sample(entry, { numRuns: 200 })).map(encodeEntry);
+    const snapshots = (
+      await fc.sample(fc.array(command, { minLength: 5, maxLength: 30 }), { numRuns: 100 })
+    ).map(made => {
       const machine = new Machine();
       machine.apply(1, encodeEntry({ type: 'open-session', member: 1, nonce: 1 }));
       for (const [at, one] of made.entries())

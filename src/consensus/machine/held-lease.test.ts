@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Clock } from '../../base/ports.ts';
 import { FencedResource, HeldLease } from './held-lease.ts';
@@ -64,8 +64,8 @@ test('[MACH22] a jump between wall and monotonic time ends a lease, whichever of
   expect(lease.holds).toBe(true);
 });
 
-test('[MACH22] holders on clocks that drift within bounds stop before the machine goes on', () => {
-  fc.assert(
+test('[MACH22] holders on clocks that drift within bounds stop before the machine goes on', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: -5, max: 5 }),
       fc.integer({ min: -5, max: 5 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { utf8 } from '../../base/bytes.ts';
 import {
@@ -59,9 +59,9 @@ const text = (bytes: Uint8Array | undefined): string | undefined =>
   bytes === undefined ? undefined : new TextDecoder().decode(bytes);
 const everything = { from: '' };
 
-test('[MACH1] for any commands, answers and reads match a reference model', { tags: 'slow' }, () => {
+test('[MACH1] for any commands, answers and reads match a reference model', { tags: 'slow' }, async () => {
   const seen = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(entry, { minLength: 1, maxLength: 60, size: 'max' }), fc.nat(60), (entries, cut) => {
       let machine = new Machine();
       const obvious = new ObviousMachine();
@@ -107,8 +107,8 @@ test('[MACH1] for any commands, answers and reads match a reference model', { ta
   expect([...seen].sort()).toEqual([...all, 'cancelled', 'expired'].sort());
 });
 
-test('[MACH2] the same entries make the same bytes, also over a snapshot at any place', () => {
-  fc.assert(
+test('[MACH2] the same entries make the same bytes, also over a snapshot at any place', async () => {
+  await fc.assert(
     fc.property(fc.array(entry, { minLength: 1, maxLength: 30 }), fc.nat(30), (entries, cut) => {
       const [straight, broken] = [new Bench(), new Bench()];
       for (const [at, made] of entries.entries()) {

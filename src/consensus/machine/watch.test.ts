@@ -2,7 +2,7 @@
  * The judge of etcd's watches judges ours. And a test of the judge itself: it has to see whatever a
  * watch might do wrong.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runsFactor } from '../../../scripts/commit.mjs';
 import { toHex } from '../../base/bytes.ts';
@@ -102,9 +102,9 @@ const hexOf = (value: Uint8Array | undefined): string | undefined => value && to
 test(
   '[MACH12] a watch breaks none of its promises, whatever is written, compacted and restored',
   { tags: 'rest' },
-  () => {
+  async () => {
     let compactions = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(plan, planned => {
         const { written, watches } = play(planned);
         expect(brokenPromise(written, watches)).toBeUndefined();
@@ -134,9 +134,9 @@ const faults: Record<WatchPromise, (events: readonly Told[]) => readonly Respons
   IsCreate: events => [at([...events.slice(0, -1), { ...lastOf(events), created: !lastOf(events).created }])],
 };
 
-test.each(watchPromises)('the checker detects a watch that breaks %s', promise => {
+test.each(watchPromises)('the checker detects a watch that breaks %s', async promise => {
   let broken = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(plan, planned => {
       const { written, watches } = play({ ...planned, range: { from: 'a' } });
       const watched = watches[0] as Watched;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { decodeMessage, encodeMessage } from './codec.ts';
@@ -56,8 +56,8 @@ const messages: fc.Arbitrary<Message> = fc.oneof(
   fc.record({ type: fc.constant('read-response' as const), context: data, index: counter }),
 );
 
-test('[MPX20] a message is the same after encoding and decoding', () => {
-  fc.assert(
+test('[MPX20] a message is the same after encoding and decoding', async () => {
+  await fc.assert(
     fc.property(messages, message => {
       expect(decodeMessage(encodeMessage(message))).toEqual({ ok: true, value: message });
     }),
@@ -94,8 +94,8 @@ test('[MPX20] the bytes of version 1 stay as they are', () => {
   for (const [message, hex] of known) expect(toHex(encodeMessage(message))).toBe(hex);
 });
 
-test('[MPX21] whatever bytes arrive, decoding does not throw', () => {
-  fc.assert(
+test('[MPX21] whatever bytes arrive, decoding does not throw', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), fc.nat(14), (bytes, type) => {
       expect(typeof decodeMessage(Uint8Array.of(1, type, ...bytes)).ok).toBe('boolean');
     }),

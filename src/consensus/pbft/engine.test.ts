@@ -1,5 +1,5 @@
 /** Whole members in one process. Under random faults and with twins: src/sim/consensus. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { signatureOf } from '../../sim/signer.ts';
@@ -286,7 +286,7 @@ test('[PBFT13] a backup does not prepare more time than it has measured', () => 
 test(
   '[PBFT14] messages have one encoding, and damaged ones throw nothing and decide nothing',
   { tags: 'rest' },
-  () => {
+  async () => {
     const group = new Group({ snapshotEveryEntries: 4 });
     const samples = new Map<string, Uint8Array>();
     group.cut.add(1);
@@ -294,7 +294,7 @@ test(
     group.pass(3000, sent => samples.set(typeOf(sent), sent.bytes).size === 0);
     expect([...samples.keys()]).toEqual(expect.arrayContaining(['new-view', 'checkpoint', 'commit']));
     const { height } = group.get(3);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...samples.values()), fc.nat(), fc.nat(255), (good, at, byte) => {
         const bytes = good.with(2 + (at % (good.length - 2)), byte);
         const decoded = decodePbftMessage(bytes.subarray(2));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { messageBytesMax, raftEntriesMax } from '../../base/limits.ts';
@@ -123,8 +123,8 @@ const messages: fc.Arbitrary<Message> = fc.oneof(
   }),
 );
 
-test('[RAFT40] what is encoded is decoded as it was', () => {
-  fc.assert(
+test('[RAFT40] what is encoded is decoded as it was', async () => {
+  await fc.assert(
     fc.property(messages, message => {
       expect(decodeMessage(encodeMessage(message))).toEqual({ ok: true, value: message });
     }),
@@ -194,9 +194,9 @@ test('[RAFT41] what cannot be true is refused with a reason', () => {
 test(
   '[RAFT42] 100,000 mutated messages: nothing throws, and what is taken is encoded as it came',
   { tags: 'rest' },
-  () => {
+  async () => {
     const random = new SeededRandom('raft-codec');
-    const seeds = fc.sample(messages, 200).map(message => encodeMessage(message));
+    const seeds = (await fc.sample(messages, { numRuns: 200 })).map(message => encodeMessage(message));
     let taken = 0;
     for (let run = 0; run < 100_000; run++) {
       const bytes = Uint8Array.from(seeds[run % seeds.length] ?? []);

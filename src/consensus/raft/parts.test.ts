@@ -1,5 +1,5 @@
 /** The parts that the core stands on: quorums, configurations, windows, progress. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   changeConfiguration,
@@ -18,8 +18,8 @@ const majority: fc.Arbitrary<Majority> = fc
   .map(ids => ids.sort((a, b) => a - b));
 const reached = fc.array(fc.nat(9), { minLength: 10, maxLength: 10 });
 
-test('[RAFT10] what a majority has reached is the largest value that more than half have', () => {
-  fc.assert(
+test('[RAFT10] what a majority has reached is the largest value that more than half have', async () => {
+  await fc.assert(
     fc.property(majority, reached, (voters, values) => {
       const largest = Math.max(
         0,
@@ -30,8 +30,8 @@ test('[RAFT10] what a majority has reached is the largest value that more than h
   );
 });
 
-test('[RAFT10] a joint quorum is both majorities, whichever comes first, and an empty half agrees', () => {
-  fc.assert(
+test('[RAFT10] a joint quorum is both majorities, whichever comes first, and an empty half agrees', async () => {
+  await fc.assert(
     fc.property(majority, majority, reached, (incoming, outgoing, values) => {
       const at = (id: number) => values[id];
       const both = Math.min(majorityReached(incoming, at), majorityReached(outgoing, at));
@@ -64,9 +64,9 @@ function disjointQuorums(before: Configuration, after: Configuration): boolean {
   return false;
 }
 
-test('[RAFT30] after any membership change, the old and new quorums intersect, and nobody is both voter and learner', () => {
+test('[RAFT30] after any membership change, the old and new quorums intersect, and nobody is both voter and learner', async () => {
   const starts: Configuration = { ...emptyConfiguration, incoming: [1, 2, 3] };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(transition, changes), { maxLength: 6 }), steps => {
       let now = starts;
       for (const [how, what] of steps) {
@@ -90,8 +90,8 @@ test('[RAFT30] after any membership change, the old and new quorums intersect, a
   );
 });
 
-test('[RAFT22] inflight bytes do not leak: what is acknowledged is free again, whatever the order', () => {
-  fc.assert(
+test('[RAFT22] inflight bytes do not leak: what is acknowledged is free again, whatever the order', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.boolean(), fc.nat(40)), { maxLength: 300 }), steps => {
       const inflights = new Inflights(100, 500);
       let expected: { readonly index: number; readonly bytes: number }[] = [];
@@ -115,7 +115,7 @@ test('[RAFT22] inflight bytes do not leak: what is acknowledged is free again, w
   );
 });
 
-test('[RAFT21] nextIndex stays above matchIndex, whatever answers come, old ones and lies among them', () => {
+test('[RAFT21] nextIndex stays above matchIndex, whatever answers come, old ones and lies among them', async () => {
   const answers = fc.array(
     fc.tuple(
       fc.constantFrom('ack', 'refuse', 'sent', 'probe', 'replicate', 'snapshot'),
@@ -123,7 +123,7 @@ test('[RAFT21] nextIndex stays above matchIndex, whatever answers come, old ones
       fc.nat(30),
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(answers, steps => {
       const progress = new Progress(5, { inflightCountMax: 4, inflightBytesMax: Infinity });
       let match = 0;

@@ -1,5 +1,5 @@
 /** Whole members in one process: see SPEC.md. Under faults, and with liars: src/sim/consensus. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { encodeEntry } from '../machine/entries-codec.ts';
@@ -269,7 +269,7 @@ test('[TEND14] a read sees what was answered before it was asked for', () => {
   expect(members.get(3).machine.get('seen')?.revision).toBe(5);
 });
 
-test('[TEND15] whatever bytes arrive, nothing throws', () => {
+test('[TEND15] whatever bytes arrive, nothing throws', async () => {
   const members = settled();
   members.ask(1, 'under way');
   const frames = members.sent.map(({ bytes }) => bytes);
@@ -280,7 +280,7 @@ test('[TEND15] whatever bytes arrive, nothing throws', () => {
       for (const [at, byte] of edits) bytes[2 + (at % (bytes.length - 2))] = byte;
       return bytes;
     });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(changed, fc.uint8Array({ maxLength: 200 })),
       fc.constantFrom(...four),

@@ -1,5 +1,5 @@
 /** A majority that is lost for good: see SPEC.md. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { SeededRandom } from '../../base/random.ts';
@@ -63,9 +63,9 @@ test('[EPOCH1][EPOCH5] what was confirmed is there after a recovery from one sur
   expect(answered(anew, 100, put('new', utf8('3')))).toBe(true);
 });
 
-test('[EPOCH3] all members rank epoch records alike', () => {
+test('[EPOCH3] all members rank epoch records alike', async () => {
   const some = fc.record({ epoch: fc.integer({ min: 1, max: 3 }), signer: fc.constantFrom('a', 'b', 'c') });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(some, { minLength: 1, maxLength: 6 }), fc.nat(), (drawn, seed) => {
       const records = drawn.map(({ epoch, signer }) => record(epoch, signer));
       const random = new SeededRandom(seed);
@@ -139,11 +139,11 @@ test('[EPOCH6] what the losing side confirmed and the winning one has not is rep
   ]);
 });
 
-test('[EPOCH2][EPOCH7] a record is the same after encoding and decoding, its bytes stay, and no bytes throw', () => {
+test('[EPOCH2][EPOCH7] a record is the same after encoding and decoding, its bytes stay, and no bytes throw', async () => {
   const hex = toHex(encodeEpoch(record(2, 'ab')));
   expect(hex).toBe('01020102616207032805');
   expect(decodeEpoch(fromHex(hex))).toEqual({ ok: true, value: record(2, 'ab') });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), bytes => {
       const decoded = decodeEpoch(bytes);
       if (decoded.ok) expect(encodeEpoch(decoded.value)).toEqual(bytes);

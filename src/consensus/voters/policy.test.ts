@@ -1,5 +1,5 @@
 /** Who votes: see SPEC.md. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   changeConfiguration,
@@ -238,13 +238,13 @@ test('[VOTE8] a group reports its fault tolerance', () => {
 test(
   '[VOTE1][VOTE3][VOTE5] under any churn there are one or three voters, one per device, and the group progresses while two of three are online',
   { tags: 'rest' },
-  () => {
+  async () => {
     const step = fc.record({
       up: fc.uniqueArray(fc.integer({ min: 1, max: 9 }), { maxLength: 8 }),
       hidden: fc.uniqueArray(fc.integer({ min: 2, max: 9 }), { maxLength: 4 }),
       ms: fc.integer({ min: 1, max: 30 }).map(n => 100 * n),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 25 }), steps => {
         const group = new Group([1]);
         for (const { up, hidden, ms } of [{ up: [1, 2, 4], hidden: [], ms: 3000 }, ...steps]) {

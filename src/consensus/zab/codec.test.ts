@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeDatagram, encodeDatagram } from './codec.ts';
 import type { ChannelMessage, Datagram } from './messages.ts';
@@ -47,21 +47,21 @@ const datagram: fc.Arbitrary<Datagram> = fc.oneof(
   }),
 );
 
-test('[ZAB13] what was written is read as it was', () => {
-  fc.assert(
+test('[ZAB13] what was written is read as it was', async () => {
+  await fc.assert(
     fc.property(datagram, one => {
       expect(decodeDatagram(encodeDatagram(one))).toEqual({ ok: true, value: one });
     }),
   );
 });
 
-test('[ZAB13] whatever bytes come, they are read as what they are, or refused with a reason', () => {
+test('[ZAB13] whatever bytes come, they are read as what they are, or refused with a reason', async () => {
   const changed = fc.tuple(datagram, fc.nat(), fc.nat(255)).map(([one, at, byte]) => {
     const bytes = encodeDatagram(one);
     bytes[at % bytes.length] = byte;
     return bytes;
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(changed, fc.uint8Array({ maxLength: 60 })), bytes => {
       const decoded = decodeDatagram(bytes);
       if (decoded.ok) expect(encodeDatagram(decoded.value)).toEqual(bytes);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -77,12 +77,12 @@ describe('a counter that can be emptied', () => {
   test(
     '[CNT1] [CNT2] [CNT6] [CNT9] replicas that know the same show the same, and what the model says',
     { tags: 'rest' },
-    () => {
+    async () => {
       const amounts = fc.oneof(
         { weight: 4, arbitrary: fc.integer({ min: -300, max: 300 }) },
         { weight: 1, arbitrary: fc.constant(0) },
       );
-      fc.assert(lawOf('clearable', kind, amounts).property, { numRuns: 200 });
+      await fc.assert(lawOf('clearable', kind, amounts).property, { numRuns: 200 });
     },
   );
 

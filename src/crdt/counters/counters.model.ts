@@ -1,5 +1,5 @@
 /** The obvious counter: the sum of the amounts of all operations, each heard once. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { lawOf } from '../testing/laws.testing.ts';
 import type { Kind, Model } from '../testing/world.testing.ts';
 import {

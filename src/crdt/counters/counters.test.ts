@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
 import { Writer } from '../../base/codec.ts';
@@ -36,8 +36,8 @@ describe('counting', () => {
   test.each(counterLaws)(
     '[CNT1] [CNT2] [CNT6] $name: replicas that know the same show the same, and what the model says',
     { tags: 'rest', timeout: 60_000 },
-    ({ property }) => {
-      fc.assert(property, { numRuns: 100 });
+    async ({ property }) => {
+      await fc.assert(property, { numRuns: 100 });
     },
   );
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { logContext } from '../log-context.ts';
 import { encodeDocumentBatch } from './batch-codec.ts';
@@ -75,8 +75,8 @@ function outcomeOf(plan: readonly (readonly [number, Step])[], { skipsFailing }:
 test(
   '[DOC15] transactions that throw leave the same batches, events and bytes as if they had never run',
   { tags: 'slow' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(3), step), { minLength: 30, maxLength: 60 }), plan => {
         expect(outcomeOf(plan, { skipsFailing: false })).toEqual(outcomeOf(plan, { skipsFailing: true }));
       }),

@@ -3,7 +3,7 @@
  * model keeps the slots (positions with permanent ids). An element is in the slot of its last move, unless
  * some operation has deleted it.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, type OpId } from '../context.ts';
 import { slotsAsInsert } from '../slots/slots.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import type { Context } from '../context.ts';
@@ -21,13 +21,13 @@ describe('list', () => {
   test.each(listLaws)(
     '[LIST1] [LIST4] [LIST8] $name: replicas end alike in any causal order, with repeats, saving and loading, and as the model says',
     { tags: 'slow' },
-    ({ property }) => {
-      fc.assert(property, { numRuns: 100 });
+    async ({ property }) => {
+      await fc.assert(property, { numRuns: 100 });
     },
   );
 
-  test('[LIST1] the model and the engine agree on which element is where, not only on its value', () => {
-    fc.assert(
+  test('[LIST1] the model and the engine agree on which element is where, not only on its value', async () => {
+    await fc.assert(
       fc.property(fc.array(listEdits, { maxLength: 30 }), plan => {
         const list = new List(contextOf('a'));
         const model = new ModelList();

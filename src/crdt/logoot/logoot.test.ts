@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { describeWithData } from '../../../scripts/conformance/data.ts';
 import { List } from '../list/list.ts';
@@ -55,22 +55,22 @@ const kind: Kind<Logoot, LogootOp, ListChange, Edit, readonly Value[]> = {
 test(
   '[LOGOOT1] replicas converge in any causal order, with repeats, saving and loading',
   { tags: 'slow' },
-  () => {
-    fc.assert(lawOf('logoot', kind, edits, { peersMax: 6, stepsMax: 45 }).property, { numRuns: 200 });
+  async () => {
+    await fc.assert(lawOf('logoot', kind, edits, { peersMax: 6, stepsMax: 45 }).property, { numRuns: 200 });
   },
 );
 
 test(
   '[LOGOOT2] a position fits between any two, also where digits are adjacent or equal',
   { tags: 'rest' },
-  () => {
+  async () => {
     const identifier = fc.record({
       digit: fc.constantFrom(0, 1, 2, 3, digitBase - 2, digitBase - 1),
       replicaId: fc.constantFrom(ana, bo),
       counter: fc.nat(1),
     });
     const position = fc.array(identifier, { maxLength: 4 }).filter(levels => levels.at(-1)?.digit !== 0);
-    fc.assert(
+    await fc.assert(
       fc.property(position, position, (left, right) => {
         fc.pre(right.length === 0 || comparePositions(left, right) < 0);
         const made = positionBetween(left, right, { replicaId: ana, counter: 7 });
@@ -104,9 +104,9 @@ test('[LOGOOT4] a delete that overtakes its insert is refused, and so is a range
   expect(() => reader.localDelete(0, 0.5)).toThrow(RangeError);
 });
 
-test('[LOGOOT4] operations that arrive in any order, and again when refused, lose nothing', () => {
+test('[LOGOOT4] operations that arrive in any order, and again when refused, lose nothing', async () => {
   const steps = fc.array(fc.record({ edit: edits, gap: fc.nat(2), arrival: fc.nat() }));
-  fc.assert(
+  await fc.assert(
     fc.property(steps, plan => {
       const context = contextOf(ana);
       const [author, reader] = [new Logoot(context), new Logoot(contextOf(bo))];

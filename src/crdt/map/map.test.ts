@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { counterMax, mapKeyBytesMax } from '../../base/limits.ts';
@@ -88,8 +88,8 @@ describe('maps', () => {
   test(
     '[DOC1] [DOC2] [DOC3] [DOC4] [DOC5] a key is present while an edit of it survives, as in the reference model, on every replica',
     { tags: 'slow' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.integer({ min: 2, max: 6 }), steps, (count, plan) => {
           const peers = ['c', '1', 'f', '07', 'c1', '8'].slice(0, count).map(name => new Peer(name));
           const log: { readonly bytes: Uint8Array; readonly batch: DocumentBatch; readonly done: Done }[] =

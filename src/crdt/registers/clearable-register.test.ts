@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lastHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import type { Context } from '../context.ts';
@@ -22,9 +22,9 @@ function contextAt(name: string, at: { wallMs: number }): Context {
 }
 
 describe('a register that can be emptied', () => {
-  test('[REG15] shows what an LWW-Register shows while nothing is cleared', { tags: 'rest' }, () => {
+  test('[REG15] shows what an LWW-Register shows while nothing is cleared', { tags: 'rest' }, async () => {
     const write = fc.record({ by: fc.nat(2), wallMs: fc.nat(5), sees: fc.nat(20) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(write, { maxLength: 20 }), writes => {
         const clocks = names.map(() => ({ wallMs: 0 }));
         const plain = names.map((name, i) => new LWWRegister(contextAt(name, clocks[i]!)));

@@ -2,7 +2,7 @@
  * The obvious registers, each of which hears every operation once. They keep all writes, and work
  * out what to show by the definition whenever somebody looks.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { stampLogicalMax, stampWallMsMax } from '../../base/limits.ts';
 import { compareHybridTime, lastHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, type Context } from '../context.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../base/ids.ts';
 import { clockDriftMaxMs, counterMax, stampLogicalMax, stampWallMsMax } from '../../base/limits.ts';
@@ -35,13 +35,13 @@ const mv = (id: OpId, value: Value, ...overwrites: readonly OpId[]): MVSetOp => 
 test.each(registerLaws)(
   '[REG1] [REG7] [REG11] $name: replicas that know the same show the same, and what the model says',
   { tags: 'rest', timeout: 60_000 },
-  ({ property }) => {
-    fc.assert(property, { numRuns: 100 });
+  async ({ property }) => {
+    await fc.assert(property, { numRuns: 100 });
   },
 );
 
 describe('the LWW-Register', () => {
-  test('[REG2] the highest stamp is shown, then the highest id, in whatever order they come', () => {
+  test('[REG2] the highest stamp is shown, then the highest id, in whatever order they come', async () => {
     const writes = [
       lww(at(9), stamped(5, 1), 'later in the millisecond'),
       lww(at(3, carol), stamped(5, 1), 'higher id'),
@@ -49,7 +49,7 @@ describe('the LWW-Register', () => {
       lww(at(5, carol), stamped(5, 0), 'earlier'),
       lww(at(8, alice), stamped(4, 7), 'earlier still'),
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(writes, { minLength: writes.length }), shuffled => {
         const register = new LWWRegister(contextOf(alice));
         for (const write of shuffled) expect(register.apply([write]).ok).toBe(true);

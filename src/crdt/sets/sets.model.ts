@@ -3,7 +3,7 @@
  * was added and not removed. The OR-Set keeps every addition by its id, and strikes out those that
  * a removal names.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { OpId } from '../context.ts';
 import { lawOf } from '../testing/laws.testing.ts';
 import type { Kind, Model } from '../testing/world.testing.ts';

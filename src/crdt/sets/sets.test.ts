@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
@@ -22,8 +22,8 @@ const remove = (id: OpId, ...dots: readonly OpId[]): ORSetOp => ({ type: 'remove
 test.each(setLaws)(
   '[SET1] [SET10] $name: replicas that know the same hold the same, and what the model says',
   { tags: 'rest', timeout: 60_000 },
-  ({ property }) => {
-    fc.assert(property, { numRuns: 100 });
+  async ({ property }) => {
+    await fc.assert(property, { numRuns: 100 });
   },
 );
 

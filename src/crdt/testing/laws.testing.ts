@@ -1,12 +1,12 @@
 /** The laws that every CRDT here keeps, as one property for fast-check with any number of runs. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { OpId } from '../context.ts';
 import { plans, type Plan } from './plan.testing.ts';
 import { playWorld, type Kind } from './world.testing.ts';
 
 export interface Law {
   readonly name: string;
-  readonly property: fc.IProperty<[Plan<unknown>]>;
+  readonly property: fc.Property<[Plan<unknown>]>;
 }
 
 /**

@@ -2,7 +2,7 @@
  * What happens in a world of replicas (world.testing.ts), drawn by fast-check, so that a failing plan
  * shrinks.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export type Step<Edit> =
   /** `edits` in one batch. Before that, other values of the log use `gap` counters. */

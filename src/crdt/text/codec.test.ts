@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { atLeast, share } from '../../../scripts/commit.mjs';
 import { toHex } from '../../base/bytes.ts';
@@ -53,8 +53,8 @@ const shape = fc.oneof(
 );
 
 describe('text operations as bytes', () => {
-  test('[TEXT11] decoding gives back what was encoded', () => {
-    fc.assert(
+  test('[TEXT11] decoding gives back what was encoded', async () => {
+    await fc.assert(
       fc.property(fc.array(shape, { maxLength: 30 }), shapes => {
         let counter = 60;
         const ops = shapes.map((each): TextOp => {
@@ -147,7 +147,7 @@ describe('text operations as bytes', () => {
   test(
     '[TEXT12] thousands of damaged inputs throw nothing, and what is refused changes nothing',
     { tags: 'rest' },
-    () => {
+    async () => {
       const { ops, base } = example();
       const good = encodeTextOps(ops, alice, 100);
       const reader = (): Text => {
@@ -158,7 +158,7 @@ describe('text operations as bytes', () => {
       let text = reader();
       let decodedCount = 0;
       let appliedCount = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 }),
           fc.oneof({ weight: 4, arbitrary: fc.constant(good.length) }, fc.nat(good.length)),

@@ -3,7 +3,7 @@
  * repeats. A test may keep more than the text for each replica, such as a history or a saved state:
  * it sees each replica's operations as they arrive.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { TextOp } from './messages.ts';
 import type { OpId } from '../context.ts';

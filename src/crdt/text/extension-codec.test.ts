@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { atLeast, share } from '../../../scripts/commit.mjs';
 import { toHex } from '../../base/bytes.ts';
@@ -78,8 +78,8 @@ function example(): TextOp[] {
 }
 
 describe('other operations as bytes', () => {
-  test('[TEXT11] [EXT1] decoding gives back what was encoded, joined or not', () => {
-    fc.assert(
+  test('[TEXT11] [EXT1] decoding gives back what was encoded, joined or not', async () => {
+    await fc.assert(
       fc.property(section, ops => {
         for (const each of [ops, mergeOps(ops)]) {
           const bytes = encodeTextOps(each, alice, 60);
@@ -180,11 +180,11 @@ describe('other operations as bytes', () => {
   test(
     '[TEXT12] a thousand damaged inputs throw nothing, and what is refused leaves no trace',
     { tags: 'rest' },
-    () => {
+    async () => {
       const good = encodeTextOps(example(), alice, 4);
       let applied = 0;
       let refused = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { minLength: 1, maxLength: 3 }),
           damage => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { atLeast, share } from '../../../scripts/commit.mjs';
 import { toHex } from '../../base/bytes.ts';
@@ -50,8 +50,8 @@ describe('garbage collection', () => {
   test(
     '[TEXT21] an editor that was away comes back with operations that still fit, and all end the same',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.integer({ min: 2, max: 5 }), steps, steps, steps, (size, a, b, c) => {
           const { room, present, histories } = playWithCollection(size, [a, b, c]);
           const fresh = new Text(replicaId('d'), { next: 0 });
@@ -72,8 +72,8 @@ describe('garbage collection', () => {
     },
   );
 
-  test('[TEXT21] what is not stable is kept, to the character; what is stable is gone, save what an older base needs', () => {
-    fc.assert(
+  test('[TEXT21] what is not stable is kept, to the character; what is stable is gone, save what an older base needs', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 5 }), steps, steps, (size, a, b) => {
         const { room, histories } = roomWithHistories(size);
         for (const step of a) room.take(step);
@@ -100,10 +100,10 @@ describe('garbage collection', () => {
   test(
     '[TEXT22] versions from the pruned one on are there, earlier ones answer that they were pruned',
     { tags: 'rest' },
-    () => {
+    async () => {
       let there = 0;
       let pruned = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(fc.integer({ min: 2, max: 4 }), steps, steps, (size, a, b) => {
           const { seen, present, histories } = playWithCollection(size, [a, b]);
           for (const editor of present) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { atLeast, fuzzRuns, share } from '../../../scripts/commit.mjs';
 import { toHex, utf8 } from '../../base/bytes.ts';
@@ -21,8 +21,8 @@ const bob = replicaId('b');
 const reader = { replicaId: replicaId('e'), counter: { next: 5000 } };
 
 describe('a history', () => {
-  test('[TEXT16] has every operation that came, once, each after those it builds on', () => {
-    fc.assert(
+  test('[TEXT16] has every operation that came, once, each after those it builds on', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), steps, (size, plan) => {
         const { room, histories } = roomWithHistories(size);
         for (const step of plan) room.take(step);
@@ -75,8 +75,8 @@ describe('a history', () => {
 });
 
 describe('a history as bytes', () => {
-  test('[TEXT17] comes back as it was, with its text', { tags: 'rest' }, () => {
-    fc.assert(
+  test('[TEXT17] comes back as it was, with its text', { tags: 'rest' }, async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), steps, (size, plan) => {
         const { room, histories } = roomWithHistories(size);
         for (const step of plan) room.take(step);

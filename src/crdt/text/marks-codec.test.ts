@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { atLeast, share } from '../../../scripts/commit.mjs';
 import { toHex } from '../../base/bytes.ts';
@@ -36,8 +36,8 @@ describe('marks and restores in a state', () => {
   test(
     '[MARK3] [RESTORE3] replicas that applied the same operations write the same bytes, which read back as the same',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.integer({ min: 2, max: 3 }), steps, (count, plan) => {
           const peers = names.slice(0, count).map(name => new UndoPeer(name));
           play(peers, plan);
@@ -103,11 +103,11 @@ describe('marks and restores in a state', () => {
   test(
     '[TEXT12] a thousand damaged inputs throw nothing, and what is read is what would be written',
     { tags: 'rest' },
-    () => {
+    async () => {
       const text = example();
       const good = encodeExtras(text.extras);
       let read = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { minLength: 1, maxLength: 2 }),
           fc.oneof({ weight: 9, arbitrary: fc.constant(good.length) }, fc.nat(good.length)),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { share } from '../../../scripts/commit.mjs';
 import { compareOpIds } from '../context.ts';
@@ -27,11 +27,11 @@ describe('what restored characters are now', () => {
   test(
     '[RESTORE2] [RESTORE3] pieces that overlap, in any order, are followed as one character at a time would be',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(
           fc.array(fc.tuple(fc.boolean(), targets), { maxLength: 12 }),
-          fc.infiniteStream(fc.nat()),
+          fc.iterator(fc.nat(), { minLength: Infinity }),
           (plan, picks) => {
             let next = 50;
             // Each restores some of the oldest characters, or of those that the one before restored.
@@ -63,7 +63,7 @@ describe('what restored characters are now', () => {
               // The obvious way has no answer for a circle, but honest replicas cannot make one.
               return passed.includes(key(id)) ? undefined : end(to, [...passed, key(id)]);
             };
-            const shuffled = [...ops].sort(() => (picks.next().value % 3) - 1);
+            const shuffled = [...ops].sort(() => (Number(picks.next().value) % 3) - 1);
             const [one, two] = [new Restores(), new Restores()];
             for (const op of ops) one.add(op);
             for (const op of shuffled) two.add(op);

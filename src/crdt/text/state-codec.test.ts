@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { atLeast, fuzzRuns, share } from '../../../scripts/commit.mjs';
 import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
@@ -45,8 +45,8 @@ describe('the state of a text as bytes', () => {
   test(
     '[TEXT13] what is loaded is the same text, sound inside, and every later operation ends the same',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.integer({ min: 1, max: 5 }), steps, steps, (size, plan, more) => {
           const room = play(size, plan);
           for (const editor of room.editors) {
@@ -77,8 +77,8 @@ describe('the state of a text as bytes', () => {
     },
   );
 
-  test('[TEXT13] an edit after loading is the operation that it would have been without', () => {
-    fc.assert(
+  test('[TEXT13] an edit after loading is the operation that it would have been without', async () => {
+    await fc.assert(
       fc.property(steps, fc.nat(), (plan, at) => {
         const room = play(3, plan);
         for (const editor of room.editors) {
@@ -147,8 +147,8 @@ describe('the state of a text as bytes', () => {
     },
   );
 
-  test('[TEXT14] replicas with the same operations write the same bytes, in whatever order they came and however often saved', () => {
-    fc.assert(
+  test('[TEXT14] replicas with the same operations write the same bytes, in whatever order they came and however often saved', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 5 }), steps, (size, plan) => {
         const room = play(size, plan);
         room.settle();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { counterMax } from '../../base/limits.ts';
 import type { OpId } from '../context.ts';
@@ -22,9 +22,9 @@ const at = (counter: number, who = bob): OpId => ({ replicaId: who, counter });
 const remove = (id: OpId, target: OpId, length: number): TextOp => ({ type: 'delete', id, target, length });
 
 describe('placing', () => {
-  test('[TEXT2] words typed at one place at the same time are not interleaved, forwards or backwards', () => {
+  test('[TEXT2] words typed at one place at the same time are not interleaved, forwards or backwards', async () => {
     const way = fc.constantFrom('forwards', 'backwards');
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom('', 'before and after'),
         fc.nat(16),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { share } from '../../../scripts/commit.mjs';
 import type { ReplicaId } from '../../base/ids.ts';
@@ -137,8 +137,8 @@ describe('text', () => {
   test(
     '[TEXT1] replicas that applied the same operations, in any causal order and with repeats, show the same text as the model',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.integer({ min: 2, max: 5 }), steps, (peerCount, plan) => {
           const peers = run(peerCount, plan);
           expect(new Set(peers.map(peer => peer.text.toString())).size).toBe(1);
@@ -151,7 +151,7 @@ describe('text', () => {
   test(
     '[TEXT1] operations no honest replica makes, but that break no rule, also end the same in any order',
     { tags: 'rest' },
-    () => {
+    async () => {
       const op = fc.record({
         who: fc.nat(3),
         on: fc.nat(500),
@@ -159,7 +159,7 @@ describe('text', () => {
         text: fc.constantFrom('a', 'bc', 'def', '😀'),
         remove: fc.nat(9),
       });
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.array(op, { maxLength: 40, size: 'max' }),
           fc.array(fc.nat(1000), { minLength: 50, maxLength: 50 }),
@@ -224,8 +224,8 @@ describe('text', () => {
     },
   );
 
-  test('[TEXT9] a relative position is where the model says, on every replica, after whatever happened', () => {
-    fc.assert(
+  test('[TEXT9] a relative position is where the model says, on every replica, after whatever happened', async () => {
+    await fc.assert(
       fc.property(
         steps,
         fc.array(fc.tuple(fc.nat(1000), fc.constantFrom(-1 as const, 1 as const)), { maxLength: 8 }),

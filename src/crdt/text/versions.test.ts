@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { share } from '../../../scripts/commit.mjs';
 import { roomWithHistories, steps, versionOf } from './editing.testing.ts';
@@ -44,8 +44,8 @@ function takeAll(
 }
 
 describe('versions of a text', () => {
-  test('[TEXT18] what anybody once saw can be checked out by everybody', { tags: 'rest' }, () => {
-    fc.assert(
+  test('[TEXT18] what anybody once saw can be checked out by everybody', { tags: 'rest' }, async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), steps, (size, plan) => {
         const { seen, versions } = play(size, plan);
         expect(versions.checkout(new Map())).toEqual({ ok: true, text: '' });
@@ -71,8 +71,8 @@ describe('versions of a text', () => {
     for (let i = 0; i < 5; i++) note(text.localInsert(1 + i, 'x'));
   });
 
-  test('[TEXT18] the difference of two versions makes the one of the other', () => {
-    fc.assert(
+  test('[TEXT18] the difference of two versions makes the one of the other', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 4 }), steps, fc.nat(), fc.nat(), (size, plan, a, b) => {
         const { seen, versions } = play(size, plan);
         if (seen.length === 0) return;
@@ -105,8 +105,8 @@ describe('versions of a text', () => {
   test(
     '[TEXT19] blame names the author and the id of every character shown, at any version',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.integer({ min: 1, max: 4 }), steps, (size, plan) => {
           const { seen, editor, versions } = play(size, plan);
           const now = versions.blame();
@@ -135,8 +135,8 @@ describe('versions of a text', () => {
     },
   );
 
-  test('[TEXT20] a branch is the text of its version, and merging it is applying its operations', () => {
-    fc.assert(
+  test('[TEXT20] a branch is the text of its version, and merging it is applying its operations', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 4 }), steps, fc.nat(), fc.nat(), (size, plan, pick, at) => {
         const { seen, editor, versions } = play(size, plan);
         if (seen.length === 0) return;

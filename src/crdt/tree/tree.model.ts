@@ -3,7 +3,7 @@
  * their stamps, on a plain table of parents. Siblings have the order that the text's own model gives their
  * slots (positions with permanent ids).
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { compareOpIds, type OpId } from '../context.ts';
 import { slotsAsInsert } from '../slots/slots.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import type { Context, OpId } from '../context.ts';
@@ -49,8 +49,8 @@ describe('tree', () => {
   test.each(treeLaws)(
     '[TREE1] [TREE2] [TREE9] $name: replicas end alike in any causal order, with repeats, saving and loading, and as the model says',
     { tags: 'slow' },
-    ({ property }) => {
-      fc.assert(property, { numRuns: 80 });
+    async ({ property }) => {
+      await fc.assert(property, { numRuns: 80 });
     },
   );
 
@@ -196,8 +196,8 @@ describe('tree', () => {
   test(
     '[TREE8] [TREE11] replicas that call stable() at different times show the same tree, and encode alike once they have the same stable stamp',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(
           plans(treeEdits, { peersMax: 4, stepsMax: 25 }),
           plans(treeEdits, { peersMax: 4, stepsMax: 25 }),

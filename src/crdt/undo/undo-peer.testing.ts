@@ -2,7 +2,7 @@
  * One replica of a random run: the engine with its undo, the obvious model, and what an editor
  * would show.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { HybridTime } from '../../clocks/hybrid-logical-clock.ts';

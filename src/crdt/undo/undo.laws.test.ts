@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { share } from '../../../scripts/commit.mjs';
 import { replicaId } from '../text/text.model.ts';
@@ -13,8 +13,8 @@ describe('marks and undo at random', () => {
   test(
     '[MARK3] [UNDO8] replicas that edit, mark, undo and redo show the same text and marks, as the model says',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.integer({ min: 2, max: 4 }), steps, (count, plan) => {
           const peers = peersOf(count);
           play(peers, plan);
@@ -28,8 +28,8 @@ describe('marks and undo at random', () => {
   test(
     '[UNDO2] undoing everything gives the start, text and marks, and redoing it the end',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(steps, edits, (before, plan) => {
           const peers = peersOf(2);
           const batches = play(peers, before.slice(0, 15));
@@ -64,8 +64,8 @@ describe('marks and undo at random', () => {
   test(
     '[UNDO1] whatever is undone or redone, what others wrote stays, and what only they deleted stays gone',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(steps, plan => {
           const peers = peersOf(3);
           const batches = play(peers, plan);
@@ -91,8 +91,8 @@ describe('marks and undo at random', () => {
   test(
     '[UNDO5] a relative position inside a deletion is at its character again once that is undone',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(
           steps,
           fc.nat(1000),
@@ -154,8 +154,8 @@ describe('undo in a text of distinct letters', () => {
     expect(view).toBe(text.toString());
   }
 
-  test('[UNDO2] each undo and redo gives a text that was there before', { tags: 'rest' }, () => {
-    fc.assert(
+  test('[UNDO2] each undo and redo gives a text that was there before', { tags: 'rest' }, async () => {
+    await fc.assert(
       fc.property(keys, plan => {
         const { text, undo, states } = typed(plan);
         const end = text.toString();
@@ -174,8 +174,8 @@ describe('undo in a text of distinct letters', () => {
   test(
     '[RESTORE4] a redo keeps the order of its letters, whatever others typed since the undo',
     { tags: 'rest' },
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(keys, fc.array(fc.nat(1000)), (plan, positions) => {
           const { text, undo } = typed(plan);
           const end = text.toString();

@@ -6,9 +6,9 @@ import { windowOf } from './sheet-window.ts';
 const dayMs = 86_400_000;
 const dayOf = ({ when }: SheetSlot): number => Math.floor(when!.startMs / dayMs);
 
-test('[GUEST22] the published range of slots has as many whole days as fit, or else a part of the first', () => {
+test('[GUEST22] the published range of slots has as many whole days as fit, or else a part of the first', async () => {
   const perDay = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(perDay, fc.integer({ min: 1, max: 30 }), (counts, most) => {
       const slots = counts.flatMap((count, day) =>
         Array.from({ length: count }, (_, hour) => {

@@ -1,15 +1,15 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isByDay, openingDay, periodsOf, slotsAtOnce, slotsIn } from './periods.ts';
 
 /** Day 0 is a Monday. */
 const dateOf = (day: number): string => new Date(Date.UTC(2038, 0, 4 + day)).toISOString().slice(0, 10);
 
-test('[GUEST25] every slot is on one page, and a page has one day or a dozen slots', () => {
+test('[GUEST25] every slot is on one page, and a page has one day or a dozen slots', async () => {
   const sheets = fc
     .integer({ min: 0, max: 400 })
     .chain(max => fc.array(fc.integer({ min: 0, max }), { maxLength: 200, size: 'max' }));
-  fc.assert(
+  await fc.assert(
     fc.property(sheets, slots => {
       const periods = periodsOf(slots, dateOf);
       expect(periods.flatMap(slotsIn)).toEqual(slots.toSorted((a, b) => a - b));

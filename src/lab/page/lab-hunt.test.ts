@@ -94,7 +94,7 @@ test(
     hunts[1]!.listener.found(found);
     await expect
       .element(page.getByRole('listitem').first())
-      .toHaveTextContent(/8\.0 s\s*Partition Ana, Bo from Cleo, Dov, Eli/);
+      .toMatchTextContent(/8\.0 s\s*Partition Ana, Bo from Cleo, Dov, Eli/);
     expect(shown).toEqual([found]);
     await userEvent.click(button('9.2 s'));
     expect(moments).toEqual([9200]);
@@ -116,6 +116,6 @@ test('a failed bug search shows the reason', async () => {
   const { hunts } = await open();
   await userEvent.click(button('Let the machine hunt'));
   hunts[0]!.listener.failed('its code did not load');
-  await expect.element(page.getByRole('alert')).toHaveTextContent('its code did not load');
+  await expect.element(page.getByRole('alert')).toMatchTextContent('its code did not load');
   await expect.element(button('Let the machine hunt')).toBeVisible();
 });

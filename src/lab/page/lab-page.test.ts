@@ -160,7 +160,7 @@ test('own steps replace the story, and can be undone and removed', { tags: 'rest
   await open();
   await userEvent.click(button('Heal all'));
   const steps = page.getByRole('list', { name: 'Steps' });
-  await expect.element(steps).toHaveTextContent('Heal all added');
+  await expect.element(steps).toMatchTextContent('Heal all added');
   expect(page.getByText('Any three have one in common').query()).toBeNull();
   expect(await accessibilityFaults()).toEqual([]);
   await userEvent.keyboard('{ArrowRight}');
@@ -255,8 +255,8 @@ test('the diagrams and their tables agree, and either can be used to select', { 
 
   await userEvent.click(ofMap);
   const ana = page.getByRole('row', { name: /^Ana follows/ });
-  await expect.element(ana).toHaveTextContent('10:00: Requested. Waiting for Dov’s device');
-  await expect.element(ana).toHaveTextContent('whole: Bo; cut: Cleo, Dov, Eli');
+  await expect.element(ana).toMatchTextContent('10:00: Requested. Waiting for Dov’s device');
+  await expect.element(ana).toMatchTextContent('whole: Bo; cut: Cleo, Dov, Eli');
   expect(await accessibilityFaults()).toEqual([]);
   await userEvent.click(ana.getByRole('button'));
   await expect.element(page.getByRole('heading', { name: 'Ana’s device' })).toBeVisible();
@@ -264,11 +264,11 @@ test('the diagrams and their tables agree, and either can be used to select', { 
 
 test('what is reported at this moment appears on the map and in the verdict', async () => {
   await open(10_000);
-  await expect.element(device('Ana')).toHaveTextContent('Requested. Waiting for Dov’s device');
+  await expect.element(device('Ana')).toMatchTextContent('Requested. Waiting for Dov’s device');
   await expect.element(page.getByText('Nobody has booked yet.')).toBeVisible();
   (moment().element() as HTMLElement).focus();
   await userEvent.keyboard('{End}');
-  await expect.element(device('Cleo')).toHaveTextContent('Confirmed');
+  await expect.element(device('Cleo')).toMatchTextContent('Confirmed');
   await expect.element(page.getByText('One owner at every moment: 10:00 is Cleo’s.')).toBeVisible();
 });
 
@@ -320,14 +320,14 @@ test('a message on the map opens with its fields', async () => {
   await userEvent.click(page.getByRole('button', { name: 'Message from Dov to Cleo: vote granted' }));
   await expect
     .element(page.getByRole('dialog', { name: 'Message' }))
-    .toHaveTextContent(/Dov → Cleo.*voteGranted\s*true/);
+    .toMatchTextContent(/Dov → Cleo.*voteGranted\s*true/);
 });
 
 test('the projector keeps the visitor’s run, and has its timeline and tools', async () => {
   await open();
   await userEvent.click(button('Heal all'));
   await userEvent.click(page.getByRole('link', { name: 'Projector' }));
-  await expect.element(page.getByRole('list', { name: 'Steps' })).toHaveTextContent('Heal all added');
+  await expect.element(page.getByRole('list', { name: 'Steps' })).toMatchTextContent('Heal all added');
   await expect.element(moment()).toBeVisible();
   await userEvent.click(device('Eli'));
   await userEvent.click(page.getByRole('button', { name: /^Break it/ }));

@@ -90,8 +90,8 @@ const plays = fc.tuple(
 test(
   'under any settings and steps Raft is safe, no monotonic value decreases, and the link reproduces the run',
   { tags: 'rest' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(plays, ([settings, timed]) => {
         const steps = timed.flatMap(([atMs, all]) => all.map(action => ({ ...action, atMs })));
         const experiment = experimentOf(settings, steps, 16_000);

@@ -26,8 +26,8 @@ const isInOrder = (times: readonly number[]) => times.every((ms, n) => n === 0 |
 test(
   'under any faults, a simulation continues, books no place twice, and is deterministic',
   { tags: 'slow' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(experiments({ forMs: 8000, steps: 16, isHonest: true }), experiment => {
         const recording = play(experiment);
         const { messages, knots, knowledge, bookings, faults, links, verdicts, endsMs } = recording;
@@ -53,25 +53,29 @@ test(
   },
 );
 
-test('a run that branches from another equals the same run from the beginning', { tags: 'slow' }, () => {
-  const experiment = experiments({ forMs: 8000, steps: 16, isHonest: true });
-  fc.assert(
-    fc.property(experiment, fc.integer({ min: 0, max: 8000 }), (whole, atMs) => {
-      const before = { ...whole, steps: whole.steps.filter(step => step.atMs <= atMs) };
-      const playing = new Playing(before);
-      while (playing.goOn(atMs));
-      const restores = (steps: readonly Step[]) => steps.filter(({ type }) => type === 'restore').length;
-      // What is done late, or needs a copy from the beginning, is run from there.
-      const isLate = whole.steps.some(step => step.atMs > atMs && step.atMs < playing.nowMs);
-      expect(playing.isBeginningOf(whole)).toBe(
-        !isLate && restores(whole.steps) === restores(before.steps) && playing.nowMs <= whole.forMs,
-      );
-      expect(playing.isBeginningOf({ ...whole, text: `${whole.text}!` })).toBe(false);
-      if (playing.isBeginningOf(whole)) expect(playing.finish(whole)).toEqual(play(whole));
-    }),
-    { numRuns: share(40) },
-  );
-});
+test(
+  'a run that branches from another equals the same run from the beginning',
+  { tags: 'slow' },
+  async () => {
+    const experiment = experiments({ forMs: 8000, steps: 16, isHonest: true });
+    await fc.assert(
+      fc.property(experiment, fc.integer({ min: 0, max: 8000 }), (whole, atMs) => {
+        const before = { ...whole, steps: whole.steps.filter(step => step.atMs <= atMs) };
+        const playing = new Playing(before);
+        while (playing.goOn(atMs));
+        const restores = (steps: readonly Step[]) => steps.filter(({ type }) => type === 'restore').length;
+        // What is done late, or needs a copy from the beginning, is run from there.
+        const isLate = whole.steps.some(step => step.atMs > atMs && step.atMs < playing.nowMs);
+        expect(playing.isBeginningOf(whole)).toBe(
+          !isLate && restores(whole.steps) === restores(before.steps) && playing.nowMs <= whole.forMs,
+        );
+        expect(playing.isBeginningOf({ ...whole, text: `${whole.text}!` })).toBe(false);
+        if (playing.isBeginningOf(whole)) expect(playing.finish(whole)).toEqual(play(whole));
+      }),
+      { numRuns: share(40) },
+    );
+  },
+);
 
 test('a run begins when all devices know the leader and have the page', { tags: 'rest' }, () => {
   const recording = played();

@@ -3,7 +3,7 @@
  * use WebCrypto's.
  */
 import { createPublicKey, generateKeyPairSync, sign, verify, type KeyObject } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fromHex, toBase64Url } from '../../base/bytes.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
@@ -170,9 +170,9 @@ describe('two members', () => {
   test(
     '[NET100] however long signing and verifying take at either end, both come up',
     { tags: 'rest' },
-    () => {
-      fc.assert(
-        fc.property(fc.infiniteStream(fc.nat(3)), choices => {
+    async () => {
+      await fc.assert(
+        fc.property(fc.iterator(fc.nat(3), { minLength: Infinity }), choices => {
           const { left, right } = ends();
           left.slow = right.slow = true;
           const turns = [
@@ -409,7 +409,7 @@ describe('who is refused', () => {
   test(
     '[NET107] whatever bytes come, nothing throws, each machine ends once, and only what was proven is up',
     { tags: 'rest' },
-    () => {
+    async () => {
       const { left, right } = ends();
       const words: Uint8Array[] = [];
       carry(left, right, bytes => {
@@ -424,7 +424,7 @@ describe('who is refused', () => {
       );
       const word = fc.constantFrom(...words);
       const step = fc.oneof(word, fc.uint8Array({ maxLength: 200 }));
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(step, { maxLength: 8 }), script => {
           const { right: end } = ends();
           for (const bytes of script) end.hear(bytes);

@@ -1,6 +1,6 @@
 /**
  * The mesh of `../webrtc/` in a Node process: WebRTC by node-datachannel (libdatachannel), and
- * WebSockets by ws, since Node 20 has none of its own. Always-on replicas, and large meshes on one
+ * WebSockets by ws, since Node's own cannot limit a message's size. Always-on replicas, and large meshes on one
  * machine, run on it.
  */
 import { cleanup } from 'node-datachannel';

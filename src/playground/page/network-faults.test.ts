@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { linkFaults, NetworkFaults } from './network-faults.ts';
 
@@ -7,8 +7,8 @@ const name = fc.constantFrom(...names);
 const moves = fc.array(fc.tuple(name, fc.nat(3)));
 const links = fc.array(fc.tuple(name, name, fc.constantFrom(undefined, ...linkFaults)));
 
-test('both ends agree on a cut, nothing crosses a partition, and healing clears every condition', () => {
-  fc.assert(
+test('both ends agree on a cut, nothing crosses a partition, and healing clears every condition', async () => {
+  await fc.assert(
     fc.property(moves, links, name, name, (moved, broken, from, to) => {
       const faults = new NetworkFaults();
       for (const [device, side] of moved) faults.moveTo(device, side);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { toBase64Url } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
@@ -126,9 +126,9 @@ describe('which batches the access filter admits', () => {
   test(
     '[LOCK1] [LOCK6] [LOCK7] the active access lists, writers and log match a reference model, in any order',
     { tags: 'slow' },
-    () => {
+    async () => {
       const seen = { several: 0, entered: 0, aside: 0, broughtAlong: 0 };
-      fc.assert(
+      await fc.assert(
         fc.property(steps, fc.array(fc.nat(), { minLength: 70, maxLength: 70 }), (story, ranks) => {
           const { club, first, last, writers, entered } = played(story);
           const order = club.batches

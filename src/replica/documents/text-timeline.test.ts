@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import { Scene } from '../../sim/sync/scene.testing.ts';
@@ -14,8 +14,8 @@ const apply = (text: string, changes: readonly TextChange[]): string =>
 test(
   '[SYNC92] the text at each moment is what it said then, and the changes between two lead from one to the other',
   { tags: 'rest' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.record({ at: fc.nat(1000), length: fc.nat(6), insert: fc.string({ maxLength: 5 }) }), {
           minLength: 1,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { Batch } from '../../sync/batch.ts';
@@ -43,14 +43,14 @@ const checkpointOf = (batches: readonly Batch[]): Checkpoint => ({
 test(
   'the window has the new batches and exactly those that a new edit did not know, with true clocks',
   { tags: 'rest' },
-  () => {
+  async () => {
     const author = fc.nat(3);
     const step = fc.tuple(
       fc.constantFrom('operations', 'operations', 'record', 'learn', 'learn'),
       author,
       author,
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40, size: 'max' }), fc.nat(), (steps, cut) => {
         const authors = new Authors();
         for (const [type, a, b] of steps)

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { Scene } from '../../sim/sync/scene.testing.ts';
@@ -30,11 +30,11 @@ test('[SYNC130] a routine message waits for the next one on its link, or for a s
   expect(bundler.pack([])).toEqual([]);
 });
 
-test('[SYNC130] bundles hold every message in order, and fit into a packet', () => {
+test('[SYNC130] bundles hold every message in order, and fit into a packet', async () => {
   const messages = fc.array(
     fc.integer({ min: 1, max: 1200 }).map(length => new Uint8Array(length).fill(length % 100)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(messages, all => {
       const sent = sentBy(new Bundler(() => 0).pack(all.map(bytes => send('x', bytes))));
       expect(sent.flatMap(unbundled)).toEqual(all);

@@ -3,7 +3,7 @@
  * honest devices say others write whatever they can: forged, half-signed, of another space, again.
  */
 import { generateKeyPairSync, sign, verify } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
@@ -181,7 +181,7 @@ describe('[AGREE23] a device is unpaired by another device of its person, or by 
 test(
   '[AGREE22] [AGREE23] in any order, with anything written between, persons are the sets that honest devices made',
   { tags: 'rest' },
-  () => {
+  async () => {
     const n = fc.nat({ max: 3 });
     const step = fc.record({
       what: fc.constantFrom('same', 'same', 'out', 'out', 'half', 'forged', 'outsider', 'again', 'elsewhere'),
@@ -190,7 +190,7 @@ test(
       c: n,
       shuffle: fc.nat(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 14 }), steps => {
         const store = new Store();
         const model = new Map(all.map(({ id }) => [id, new Set([id])]));

@@ -1,5 +1,5 @@
 /** Two devices with real documents, and the Raft group's real state machine between them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { twoDevices } from '../../app/testing/two-devices.ts';
 import type { ContentSession } from '../../app/session/space-session.ts';
@@ -202,9 +202,9 @@ test('nobody is promoted into a slot that is over', () => {
 test(
   'in any order of events nobody is booked twice, and no place stays free while someone waits',
   { tags: 'rest' },
-  () => {
+  async () => {
     const step = fc.tuple(fc.constantFrom('wait', 'promote', 'submit', 'cancel', 'meet'), fc.boolean());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 8, maxLength: 25 }), steps => {
         const { ana, bo, meet, offer, wait, promote, submit, owners, waiting, run, group, sheet } = club(2);
         offer();

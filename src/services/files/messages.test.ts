@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
 import { singleFrame } from '../../net/frames.ts';
@@ -31,8 +31,8 @@ test('a slice fits into one frame', () => {
   ).toBeDefined();
 });
 
-test('arbitrary bytes are a message or a refusal, never an exception', () => {
-  fc.assert(
+test('arbitrary bytes are a message or a refusal, never an exception', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0xe0, max: 0xef }),
       fc.uint8Array({ maxLength: 60, size: 'max' }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { questionTagOf } from '../../base/sheet-reply.ts';
 import { parseAnswer } from './answer.ts';
@@ -9,13 +9,13 @@ const requests = [1, 2, 3].map(since => ({ item: 'ab'.repeat(8), place: 0, since
 const parsed = (fields: object) =>
   parseAnswer(JSON.stringify({ revision: 9, name: 'Pia', requests, replies: {}, ...fields }));
 
-test('[GUEST20] [GUEST29] a reply keeps its text and its question, also when it is emptied', () => {
+test('[GUEST20] [GUEST29] a reply keeps its text and its question, also when it is emptied', async () => {
   const reply = fc.record({
     text: fc.oneof(text, fc.constant('')),
     isShared: fc.boolean(),
     question: text.map(questionTagOf),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(reply, reply, (first, third) => {
       const questionReplies = { 1: first, 3: third };
       expect(parsed({ questionReplies })?.questionReplies).toEqual(questionReplies);

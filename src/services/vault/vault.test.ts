@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { concatBytes, fromHex, toHex } from '../../base/bytes.ts';
 import type { ReplicaId, SpaceId } from '../../base/ids.ts';
@@ -115,9 +115,9 @@ test('[VAULT2] messages have their fixed encoding, and each side rejects the kin
   }
 });
 
-test('[VAULT2] corrupted bytes decode to an error or a message, and limits hold', () => {
+test('[VAULT2] corrupted bytes decode to an error or a message, and limits hold', async () => {
   const samples = fc.constantFrom(...[...requests, ...answers].map(encodeMessage));
-  fc.assert(
+  await fc.assert(
     fc.property(samples, fc.nat(), fc.uint8Array({ maxLength: 12 }), (sample, at, noise) => {
       const from = at % sample.length;
       const bytes = concatBytes(sample.subarray(0, from), noise, sample.subarray(from + 1));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import { joinChanges } from './join-changes.ts';
@@ -9,10 +9,12 @@ const applied = (changes: readonly TextChange[]): string =>
     'abcdefghijklmnopqrstuvwxyz',
   );
 
-test('joined changes give the same text, and typing becomes one', () => {
+test('joined changes give the same text, and typing becomes one', async () => {
   const change = fc
     .tuple(fc.nat(5), fc.nat(2), fc.string({ maxLength: 3 }))
     .map(([from, cut, insert]) => ({ from, to: from + cut, insert }));
-  fc.assert(fc.property(fc.array(change), changes => applied(joinChanges(changes)) === applied(changes)));
+  await fc.assert(
+    fc.property(fc.array(change), changes => applied(joinChanges(changes)) === applied(changes)),
+  );
   expect(joinChanges([0, 1, 2].map(at => ({ from: at, to: at, insert: 'a' })))).toHaveLength(1);
 });

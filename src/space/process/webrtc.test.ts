@@ -7,8 +7,6 @@ const { open, folderOf, signaling } = useSpaces();
 
 const job = `
   import { workerData } from 'node:worker_threads';
-  import { register } from ${JSON.stringify(import.meta.resolve('tsx/esm/api'))};
-  register();
   const { openSpace } = await import(${JSON.stringify(new URL('../node.ts', import.meta.url))});
   const space = await openSpace(workerData);
   await space.whenSynced();

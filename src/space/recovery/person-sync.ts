@@ -187,18 +187,16 @@ export class PersonService implements Service {
       const enders = new Set(access.codes.endersOf(key));
       return !access.codes.isEnded(key) || (enders.size === 1 && enders.has(device));
     };
-    return (
-      unknown
-        // Anybody can register a code of version 1, but version 1.0 gave it only to the devices that it paired.
-        .filter(
-          ({ key, device, anchor }) =>
-            access.codes.mayWrite(device) &&
-            (anchor
-              ? anchor.isDirect && key.signingKey === current?.key.signingKey && wasValidFor(device, key)
-              : isPaired(device)),
-        )
-        .map(({ device }) => device)
-    );
+    return unknown
+      // Anybody can register a code of version 1, but version 1.0 gave it only to the devices that it paired.
+      .filter(
+        ({ key, device, anchor }) =>
+          access.codes.mayWrite(device) &&
+          (anchor
+            ? anchor.isDirect && key.signingKey === current?.key.signingKey && wasValidFor(device, key)
+            : isPaired(device)),
+      )
+      .map(({ device }) => device);
   }
 
   async #leaveCopies({ admins, statements, codes }: SpaceAccess): Promise<void> {

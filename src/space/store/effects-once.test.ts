@@ -1,5 +1,5 @@
 /** Sagas and messages take effect once, whatever a program changes or derives. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { positionOf } from '../../replica/store/message-id.ts';
 import { StepRefused, type SagaStep, type StepContext } from '../node.ts';
@@ -124,7 +124,7 @@ test('[STORE11] nothing that is appended to a message’s id names a message', a
   const id = await new Promise<string>(resolve => store.relay('orders/7', message => resolve(message.id)));
   expect(positionOf(id)).toBeDefined();
   const suffix = fc.string({ unit: fc.constantFrom('1', '0', '/', '~', id), minLength: 1 });
-  fc.assert(fc.property(suffix, text => positionOf(id + text) === undefined));
+  await fc.assert(fc.property(suffix, text => positionOf(id + text) === undefined));
   // The same holds in effect for a message that an earlier version has left waiting.
   const ids = [id, id.slice(0, -1)].flatMap(one => [`${one}900`, `${one}17`, one]);
   const fresh = () => store.transact(tx => ids.filter(one => tx.once(one)));

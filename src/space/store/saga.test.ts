@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { compileFunction } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { bundle } from '../../../scripts/sim/bundle.mjs';
 import { root, runExample } from '../examples.testing.ts';
@@ -291,7 +291,7 @@ test(
       }),
       pivotAt: fc.nat(3),
     });
-    const all = fc.sample(plans, 40);
+    const all = await fc.sample(plans, { numRuns: 40 });
     const check = async (store: Space['store'], { steps, pivotAt }: (typeof all)[number], number: number) => {
       const succeeded: string[] = [];
       const act =

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { share } from '../../../scripts/commit.mjs';
 import { nobleCrypto } from '../../base/crypto.ts';
@@ -87,7 +87,7 @@ const step = fc.record({
 test('after any edits, local or remote, a patched snapshot equals a fresh one, and shares what has not changed', async () => {
   const spaces = [await network.open('Ana'), await network.open('Bo')];
   let runs = 0;
-  const property = fc.asyncProperty(fc.array(step, { maxLength: 40, size: 'max' }), async steps => {
+  const property = fc.property(fc.array(step, { maxLength: 40, size: 'max' }), async steps => {
     const name = String(runs++);
     const documents = spaces.map(space => space.document(name));
     const last: unknown[] = [{}, {}];
@@ -123,7 +123,7 @@ test('after any edits, local or remote, a patched snapshot equals a fresh one, a
 test('a collection shows what a plain array would, and its other records stay the same objects', async () => {
   const [ana, bo] = [await network.open('Ana'), await network.open('Bo')];
   let runs = 0;
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(fc.tuple(number, number, number), { maxLength: 40, size: 'max' }),
     async edits => {
       const name = String(runs++);

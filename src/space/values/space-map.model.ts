@@ -1,5 +1,5 @@
 /** A space's map as nested plain objects, and random edits of it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { Value } from '../../crdt/value.ts';
 

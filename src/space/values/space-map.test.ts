@@ -1,5 +1,5 @@
 /** The rules of SPEC.md, on real spaces. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { share } from '../../../scripts/commit.mjs';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
@@ -65,7 +65,7 @@ describe('against a plain model', () => {
       expect(walk(() => document.undo())).toEqual(distinct(states).reverse());
       expect(walk(() => document.redo())).toEqual(distinct(states));
     });
-    fc.assert(property, { numRuns: share(100) });
+    await fc.assert(property, { numRuns: share(100) });
   });
 
   test(
@@ -73,7 +73,9 @@ describe('against a plain model', () => {
     { tags: 'rest', timeout: 240_000 },
     async () => {
       const spaces = await two();
-      const cases = fc.sample(fc.tuple(fc.array(action, { maxLength: 6 }), action, action), 1500);
+      const cases = await fc.sample(fc.tuple(fc.array(action, { maxLength: 6 }), action, action), {
+        numRuns: 1500,
+      });
       const documents = cases.map((_, at) => spaces.map(space => space.document(String(at))));
       const starts = cases.map(([before], at) => {
         const kinds = new Map<string, string>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toBase64Url, toHex } from '../../base/bytes.ts';
 import {
@@ -41,13 +41,13 @@ test('access lists, invitation links, join records and receipts keep their encod
   );
 });
 
-test('each access record is signed, and is invalid with any bit changed', { tags: 'rest' }, () => {
+test('each access record is signed, and is invalid with any bit changed', { tags: 'rest' }, async () => {
   const holds = (bytes: Uint8Array) => {
     const record = decodeRecord(club.crypto, club.spaceId, bytes);
     return record !== undefined && isSigned(nobleCurves, record);
   };
   expect(batches.map(({ bytes }) => holds(bytes))).toEqual([true, true, true, true]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...batches), fc.nat(), fc.nat(7), ({ bytes }, at, bit) => {
       expect(holds(bytes.map((byte, n) => (n === at % bytes.length ? byte ^ (1 << bit) : byte)))).toBe(false);
     }),
@@ -55,8 +55,8 @@ test('each access record is signed, and is invalid with any bit changed', { tags
   );
 });
 
-test('[LOCK13] any bytes under a record’s kind leave the batch a batch, and nothing is thrown', () => {
-  fc.assert(
+test('[LOCK13] any bytes under a record’s kind leave the batch a batch, and nothing is thrown', async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom(...batches),
       fc.uint8Array({ maxLength: 200 }),

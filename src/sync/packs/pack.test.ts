@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deflateSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { concatBytes, fromHex, toHex } from '../../base/bytes.ts';
@@ -90,8 +90,8 @@ function accepted(bytes: Uint8Array): Batch[] {
 test(
   '[PACK1] unpacking gives the same unsigned bytes, and records keep their signatures',
   { tags: 'slow' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(history, batches => {
         const pack = encodePack(nobleCrypto, batches);
         const read = accepted(pack.bytes);
@@ -103,8 +103,8 @@ test(
   },
 );
 
-test('[PACK1] no change to a pack gets another batch accepted', { tags: 'rest' }, () => {
-  fc.assert(
+test('[PACK1] no change to a pack gets another batch accepted', { tags: 'rest' }, async () => {
+  await fc.assert(
     fc.property(
       history,
       fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 2, maxLength: 2 }),
@@ -146,12 +146,12 @@ test.each([
 /** Of a pack that begins a log, and has fewer than 128 batches. */
 const headerBytes = 38;
 
-test('[PACK1] the decoder survives any columns behind a valid compression', { tags: 'rest' }, () => {
+test('[PACK1] the decoder survives any columns behind a valid compression', { tags: 'rest' }, async () => {
   const batches = typing(12);
   const { bytes } = encodePack(nobleCrypto, batches);
   const next = columnsOf(new Reader(bytes.subarray(headerBytes)));
   const columns = Array.from({ length: 6 }, next).map(column => [...column.bytes(column.left)]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(5), fc.nat(), fc.nat(2), fc.uint8Array({ maxLength: 9 }), (which, at, cut, put) => {
       const writer = new Writer().bytes(bytes.subarray(0, headerBytes));
       for (const [n, column] of columns.entries())

@@ -44,7 +44,7 @@ let counter = 0;
 
 async function start(member: number): Promise<void> {
   const args = [join(folder, `${member}`), link, `ws://127.0.0.1:${server.port}/signal`, `${member}`];
-  const child = fork(join(import.meta.dirname, 'member.testing.ts'), args, { execArgv: ['--import', 'tsx'] });
+  const child = fork(join(import.meta.dirname, 'member.testing.ts'), args, { execArgv: [] });
   const open = new Map<number, (reply: Omit<Reply, 'id'>) => void>();
   children.set(member, child);
   child.on('message', (reply: Reply) => open.get(reply.id)?.(reply));

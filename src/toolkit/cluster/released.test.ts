@@ -32,7 +32,7 @@ async function readAndWriteOn(
   await cp(releasedPath(commit, 'cluster'), folderOf('.'), { recursive: true });
   for (const [at, step] of killedBefore.entries()) {
     const child = fork(new URL('disk/migration.testing.ts', import.meta.url), [folderOf(`${at + 1}`), step], {
-      execArgv: ['--import', 'tsx'],
+      execArgv: [],
     });
     expect(await once(child, 'exit')).toEqual([null, 'SIGKILL']);
   }

@@ -2,7 +2,7 @@
  * Three people edit at random, at times apart. From some moment on, Kim alone edits one set of documents, and all edit another.
  * `reactions.test.ts` checks which spots are left.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
@@ -252,10 +252,10 @@ const expectSoundUndo = (seed: number, past: (typeof pasts)[number]): Promise<vo
 const name =
   '[WHO5] [WHO7] undoing one person keeps the others’ work, and gives the earlier content elsewhere';
 test.for(pasts)(`${name}: %s history`, { tags: 'rest', timeout: 120_000 }, past =>
-  fc.assert(fc.asyncProperty(fc.noShrink(fc.nat()), fc.constant(past), expectSoundUndo), { numRuns: 2 }),
+  fc.assert(fc.property(fc.noShrink(fc.nat()), fc.constant(past), expectSoundUndo), { numRuns: 2 }),
 );
 test.for(pasts)(`${name}: many times, %s history`, { tags: 'slow' }, past =>
-  fc.assert(fc.asyncProperty(fc.noShrink(fc.noBias(fc.nat())), fc.constant(past), expectSoundUndo), {
+  fc.assert(fc.property(fc.noShrink(fc.noBias(fc.nat())), fc.constant(past), expectSoundUndo), {
     numRuns: 60,
   }),
 );

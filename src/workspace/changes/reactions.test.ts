@@ -1,5 +1,5 @@
 /** Others react to two pupils' mischief before the teacher undoes it. The stories and their oracle are in `src/sim/year/undoing`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { comebacks, runClash } from '../../sim/year/undoing/clash.ts';
 import { planMischief, runMischief } from '../../sim/year/undoing/mischief.ts';
@@ -15,12 +15,12 @@ const seeds = fc.noShrink(fc.noBias(fc.nat()));
 const name =
   '[WHO5] [WHO12] [WHO13] [WHO14] [WHO15] [WHO16] each spot holds what the last person left who is not undone';
 
-test(name, { timeout: 120_000 }, () => fc.assert(fc.asyncProperty(seeds, expectSoundUndos), { numRuns: 1 }));
+test(name, { timeout: 120_000 }, () => fc.assert(fc.property(seeds, expectSoundUndos), { numRuns: 1 }));
 test(`${name}: more histories`, { tags: 'rest', timeout: 240_000 }, () =>
-  fc.assert(fc.asyncProperty(seeds, expectSoundUndos), { numRuns: 20 }),
+  fc.assert(fc.property(seeds, expectSoundUndos), { numRuns: 20 }),
 );
 test(`${name}: many times`, { tags: 'slow' }, () =>
-  fc.assert(fc.asyncProperty(seeds, expectSoundUndos), { numRuns: 500 }),
+  fc.assert(fc.property(seeds, expectSoundUndos), { numRuns: 500 }),
 );
 
 test.for(comebacks)(

@@ -2,7 +2,7 @@
  * The rule for text (WHO12, WHO14) on one `Text`, without devices or a log, so that thousands of histories take seconds.
  * `reactions.test.ts` checks the same rule from end to end.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { TextOp } from '../../crdt/text/messages.ts';
 import { replicaId } from '../../crdt/text/text.model.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shownExcerpt, shownInline, shownText } from './shown-text.ts';
 import { asPasted, asTyped, literalText } from './stored-text.ts';
@@ -44,8 +44,8 @@ const signs = fc
   })
   .map(parts => parts.join(''));
 
-test('literal text shows as it was given', { tags: 'rest' }, () => {
-  fc.assert(
+test('literal text shows as it was given', { tags: 'rest' }, async () => {
+  await fc.assert(
     fc.property(signs, text => {
       expect(shownText(literalText(text)).text).toBe(text);
     }),

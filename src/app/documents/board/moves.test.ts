@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../../base/ids.ts';
 import { entriesFor } from '../../merge/own-entries.ts';
@@ -107,13 +107,13 @@ test('an edit that races with a move reaches Review, and the card that is restor
 test(
   'whatever two people do to a card while apart, there is one card and no comment is lost',
   { tags: 'rest' },
-  () => {
+  async () => {
     const step = fc.tuple(
       fc.constantFrom('move', 'move', 'drag', 'comment', 'comment', 'meet'),
       fc.boolean(),
       fc.integer({ min: 1, max: 2 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 4, maxLength: 12 }), steps => {
         const { ana, bo, meet } = withCard();
         const said: string[] = [];

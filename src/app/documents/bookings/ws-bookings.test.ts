@@ -422,7 +422,7 @@ test('[BOOK6] [GUEST21] a closed sheet marks a late request, and takes a caller�
   await page.getByLabelText('What for?').fill('<b>Rowing</b>');
   await userEvent.keyboard('{Enter}');
   await expect.element(page.getByText(/^Leo \(guest\) asked first.*: “<b>Rowing<\/b>”$/)).toBeVisible();
-  await expect.element(page.getByText(/^Late:/)).toHaveTextContent('Bo');
+  await expect.element(page.getByText(/^Late:/)).toMatchTextContent('Bo');
   expect(
     asPaper(session, sheetId, 'Boats', 'name')
       .split(/^# /m)
@@ -526,11 +526,13 @@ test(
     );
     open();
     await page.getByRole('button', { name: /^Book Gate/ }).click();
-    await expect.element(page.getByRole('dialog')).toHaveTextContent('a place at that time: Bar');
+    await expect.element(page.getByRole('dialog')).toMatchTextContent('a place at that time: Bar');
     await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
     await page.getByRole('button', { name: 'Seat 1, free' }).click();
     await page.getByRole('button', { name: 'Seat 2, free' }).click();
-    await expect.element(page.getByRole('dialog')).toHaveTextContent('already asked for a place in “Supper”');
+    await expect
+      .element(page.getByRole('dialog'))
+      .toMatchTextContent('already asked for a place in “Supper”');
     expect(requests()).toHaveLength(2);
     await page.getByRole('button', { name: 'Book anyway' }).click();
     await expect.poll(requests).toHaveLength(3);

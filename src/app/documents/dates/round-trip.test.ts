@@ -1,5 +1,5 @@
 /** What the app writes, it reads: each of our formats, in each locale, typed, pasted and imported. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { datedTitle, wallTime, type Dated } from '../../../base/time-span.ts';
 import { dateOf, formatDate, formatRange, onDay, timeOf, whenOf } from '../../../ui/format.ts';
@@ -82,68 +82,76 @@ function imported(cells: Partial<TimeCells>, zone: string) {
 describe.each(locales)('[DATE1] in %s', locale => {
   const tags = locale === 'fr-CA' ? [] : ['rest' as const];
 
-  test('a slot is typed, pasted and imported again from each form in which it is written', { tags }, () => {
-    useLocale(locale);
-    fc.assert(
-      fc.property(dated, when => {
-        const { label: _, ...span } = when;
-        const lines = Object.values(formats).map(format => format(when));
-        for (const line of lines) expect(outcomeOf(line, today, when.zone), line).toEqual([when]);
-        expect([areDates(lines), orderIn(lines, today)]).toEqual([true, 'day-first']);
-        expect(parseDates(lines, 'day-first', when.zone, today).dates).toEqual(lines.map(() => when));
-        // A title with a city means the same anywhere.
-        if (!when.isAllDay) expect(outcomeOf(datedTitle(when), today, 'Asia/Tokyo')).toEqual([when]);
+  test(
+    'a slot is typed, pasted and imported again from each form in which it is written',
+    { tags },
+    async () => {
+      useLocale(locale);
+      await fc.assert(
+        fc.property(dated, when => {
+          const { label: _, ...span } = when;
+          const lines = Object.values(formats).map(format => format(when));
+          for (const line of lines) expect(outcomeOf(line, today, when.zone), line).toEqual([when]);
+          expect([areDates(lines), orderIn(lines, today)]).toEqual([true, 'day-first']);
+          expect(parseDates(lines, 'day-first', when.zone, today).dates).toEqual(lines.map(() => when));
+          // A title with a city means the same anywhere.
+          if (!when.isAllDay) expect(outcomeOf(datedTitle(when), today, 'Asia/Tokyo')).toEqual([when]);
 
-        for (const format of Object.values(formats)) {
-          const date = format({ ...when, label: '' });
-          expect(imported({ date }, when.zone), date).toEqual(span);
-        }
-        const [date = '', start = '', end = ''] = timeCells(when);
-        expect(imported({ date, start, end }, when.zone)).toEqual(span);
-        const { day, hours } = showSpan(when, when.zone);
-        expect(imported({ date: day, start: hours }, when.zone), `${day} | ${hours}`).toEqual(span);
-      }),
-      { numRuns: tags.length > 0 ? 20 : 5 },
-    );
-  });
+          for (const format of Object.values(formats)) {
+            const date = format({ ...when, label: '' });
+            expect(imported({ date }, when.zone), date).toEqual(span);
+          }
+          const [date = '', start = '', end = ''] = timeCells(when);
+          expect(imported({ date, start, end }, when.zone)).toEqual(span);
+          const { day, hours } = showSpan(when, when.zone);
+          expect(imported({ date: day, start: hours }, when.zone), `${day} | ${hours}`).toEqual(span);
+        }),
+        { numRuns: tags.length > 0 ? 20 : 5 },
+      );
+    },
+  );
 
-  test('a day or a moment is typed again from each form in which it is written', { tags: 'rest' }, () => {
-    useLocale(locale);
-    const zone = viewerZone();
-    const nowMs = new Date(`${today}T23:59`).getTime();
-    const startOf = (text: string): unknown => {
-      const outcome = outcomeOf(text, today, zone);
-      return typeof outcome === 'string' ? `${outcome}: ${text}` : outcome[0]?.startMs;
-    };
-    fc.assert(
-      fc.property(fc.integer({ min: -59, max: 305 }), time, (ahead, clock) => {
-        const day = dayAfter(ahead);
-        const atMs = new Date(`${day}T${clock}`).getTime();
-        fc.pre(wallTime(atMs, zone).time === clock && isUnique(atMs, zone));
-        for (const text of [
-          dayText(day),
-          dayWithoutYear(day),
-          dateOf(atMs),
-          formatDate(atMs, wholeDay),
-          onDay(atMs, 0),
-        ])
-          expect(startOf(text), text).toBe(new Date(`${day}T00:00`).getTime());
-        const withSeconds = `${dayText(day)} ${formatDate(atMs, { timeStyle: 'medium' })}`;
-        for (const text of [
-          timeOf(atMs, 0),
-          withSeconds,
-          `${day} ${clockText(clock)}`,
-          new Date(atMs).toISOString(),
-        ])
-          expect(startOf(text), text).toBe(atMs);
-        // "Today 18:40" and "yesterday 18:40".
-        for (const recentMs of [0, -1].map(days => new Date(`${dayAfter(days)}T${clock}`).getTime()))
-          expect(startOf(whenOf(recentMs, nowMs))).toBe(recentMs);
-        // A card's due date, in a spreadsheet.
-        for (const cell of [dayText(day), dateOf(atMs)])
-          expect(cellReader('day', [cell])(cell), cell).toEqual({ value: day, isWhole: true });
-      }),
-      { numRuns: 10 },
-    );
-  });
+  test(
+    'a day or a moment is typed again from each form in which it is written',
+    { tags: 'rest' },
+    async () => {
+      useLocale(locale);
+      const zone = viewerZone();
+      const nowMs = new Date(`${today}T23:59`).getTime();
+      const startOf = (text: string): unknown => {
+        const outcome = outcomeOf(text, today, zone);
+        return typeof outcome === 'string' ? `${outcome}: ${text}` : outcome[0]?.startMs;
+      };
+      await fc.assert(
+        fc.property(fc.integer({ min: -59, max: 305 }), time, (ahead, clock) => {
+          const day = dayAfter(ahead);
+          const atMs = new Date(`${day}T${clock}`).getTime();
+          fc.pre(wallTime(atMs, zone).time === clock && isUnique(atMs, zone));
+          for (const text of [
+            dayText(day),
+            dayWithoutYear(day),
+            dateOf(atMs),
+            formatDate(atMs, wholeDay),
+            onDay(atMs, 0),
+          ])
+            expect(startOf(text), text).toBe(new Date(`${day}T00:00`).getTime());
+          const withSeconds = `${dayText(day)} ${formatDate(atMs, { timeStyle: 'medium' })}`;
+          for (const text of [
+            timeOf(atMs, 0),
+            withSeconds,
+            `${day} ${clockText(clock)}`,
+            new Date(atMs).toISOString(),
+          ])
+            expect(startOf(text), text).toBe(atMs);
+          // "Today 18:40" and "yesterday 18:40".
+          for (const recentMs of [0, -1].map(days => new Date(`${dayAfter(days)}T${clock}`).getTime()))
+            expect(startOf(whenOf(recentMs, nowMs))).toBe(recentMs);
+          // A card's due date, in a spreadsheet.
+          for (const cell of [dayText(day), dateOf(atMs)])
+            expect(cellReader('day', [cell])(cell), cell).toEqual({ value: day, isWhole: true });
+        }),
+        { numRuns: 10 },
+      );
+    },
+  );
 });

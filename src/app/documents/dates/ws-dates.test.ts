@@ -29,7 +29,7 @@ test.each([
   { tags: 'rest' },
   async (_kind, request) => {
     const added = open('Probe 24. April 2038 abends', request);
-    await expect.element(status).toHaveTextContent('Not understood: “abends”');
+    await expect.element(status).toMatchTextContent('Not understood: “abends”');
     await page.getByLabelText('From', { exact: true }).fill('19:30');
     expect(await added()).toEqual(['Probe 2038-04-24 19:30']);
   },
@@ -37,7 +37,7 @@ test.each([
 
 test('[DATE4] the quote is shown while the form is incomplete', { tags: 'rest' }, async () => {
   const added = open('Yoga tous les samedis à 10h dès le 24 avril 2038 pendant 2 semaines');
-  await expect.element(status).toHaveTextContent(/Choose the first and the last day.*“pendant 2 semaines”/);
+  await expect.element(status).toMatchTextContent(/Choose the first and the last day.*“pendant 2 semaines”/);
   await page.getByLabelText('Last day').fill('2038-05-01');
   expect(await added()).toEqual(['Yoga 2038-04-24 10:00', 'Yoga 2038-05-01 10:00']);
 });

@@ -27,6 +27,7 @@ export function treeOf(html: string): Element {
     ALLOWED_URI_REGEXP: addresses,
     RETURN_DOM_FRAGMENT: true,
   });
+  if (fragment === null) throw new Error('the HTML cannot be parsed');
   const tree = fromDom(fragment);
   const children =
     'children' in tree ? tree.children.flatMap(child => (child.type === 'doctype' ? [] : [child])) : [];

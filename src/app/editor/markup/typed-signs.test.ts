@@ -1,5 +1,5 @@
 /** Typed text shows as typed, in every view, except for the shortcuts that docs/writing.md lists. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import type { Driver } from '../../testing/random-user/driver.ts';
 import { page as documentId } from '../../../replica/line.testing.ts';
@@ -80,7 +80,7 @@ test('Markdown characters at the edges of a line show as typed', async () => {
 });
 
 test('sampled Markdown characters show as typed in any kind of line', { tags: 'rest' }, async () => {
-  expect(await faultsOf(fc.sample(fc.noBias(fc.constantFrom(...cases)), 100))).toEqual([]);
+  expect(await faultsOf(await fc.sample(fc.noBias(fc.constantFrom(...cases)), { numRuns: 100 }))).toEqual([]);
 });
 
 test.for(Object.keys(kinds))(

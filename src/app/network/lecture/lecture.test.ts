@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
 import type { ReplicaId } from '../../../base/ids.ts';
 import { readLectureState, type LectureState } from '../../session/lecture-state.ts';
@@ -60,8 +60,8 @@ beforeEach(() => {
   room.look();
 });
 
-test('no path crosses a lecturer’s partition, whoever sits where and whoever consents', () => {
-  fc.assert(
+test('no path crosses a lecturer’s partition, whoever sits where and whoever consents', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.option(fc.integer({ min: 1, max: 6 })), { minLength: 1, maxLength: 12 }),
       fc.integer({ min: 1, max: 6 }),

@@ -76,12 +76,12 @@ test(
     await question().getByRole('spinbutton', { name: 'I sit in row' }).fill('4');
     await question().getByRole('button', { name: 'Yes, in this lecture' }).click();
     expect(session.lecture.announced).toEqual({ type: 'sits', row: 4, lecturer: ana });
-    await expect.element(line()).toHaveTextContent('Ana may part the room. You sit in row 4.');
+    await expect.element(line()).toMatchTextContent('Ana may part the room. You sit in row 4.');
 
     session.lecture.others.set(bo, { type: 'sits', row: 5, lecturer: ana });
     session.lecture.others.set(ana, { type: 'lectures', parting: { number: 1, fromRow: 3, forS: 60 } });
     show();
-    await expect.element(line()).toHaveTextContent('You hear only those from row 3 on.');
+    await expect.element(line()).toMatchTextContent('You hear only those from row 3 on.');
     expect(session.lecture.company).toEqual(new Set([bo]));
 
     await line().getByRole('button', { name: 'Take it back' }).click();
@@ -102,8 +102,8 @@ test('a user who declines is not asked again', async () => {
 test('the projected view shows the rows, and where they are partitioned', { tags: 'rest' }, async () => {
   await held();
   await expect.element(wall().getByText('2 of them let you part it')).toBeVisible();
-  await expect.element(wall().getByRole('region', { name: 'Row 4' })).toHaveTextContent('Bo');
-  await expect.element(wall().getByRole('region', { name: 'Without a row' })).toHaveTextContent('Cleo');
+  await expect.element(wall().getByRole('region', { name: 'Row 4' })).toMatchTextContent('Bo');
+  await expect.element(wall().getByRole('region', { name: 'Without a row' })).toMatchTextContent('Cleo');
   await wall().getByRole('combobox', { name: 'Part before row' }).selectOptions('4');
   await wall().getByRole('button', { name: 'Part the room' }).click();
   expect(session.lecture.announced).toEqual({
@@ -117,7 +117,7 @@ test('the projected view shows the rows, and where they are partitioned', { tags
     'Bo',
     'Cleo',
   ]);
-  await expect.element(wall().getByRole('region', { name: 'Row 4' })).toHaveTextContent('Bo');
+  await expect.element(wall().getByRole('region', { name: 'Row 4' })).toMatchTextContent('Bo');
   await wall().getByRole('button', { name: 'End the lecture' }).click();
   expect(session.lecture.announced).toBeUndefined();
 });

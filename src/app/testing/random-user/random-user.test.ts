@@ -1,5 +1,5 @@
 /** The random user on editors in one page. docs/testing.md describes the settings. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, inject, test, vi } from 'vitest';
 import { page } from 'vitest/browser';
 import '../../../ui/tokens.css';
@@ -44,7 +44,7 @@ const knownFaults = new Map([
 async function expectOnlyKnownFaults(seeds: readonly number[]): Promise<void> {
   const found: (readonly [number, string])[] = [];
   for (const seed of seeds)
-    for (const story of fc.sample(stories, { seed, numRuns: 1 })) {
+    for (const story of await fc.sample(stories, { seed, numRuns: 1 })) {
       const { faults } = await runStory(openInPage, story);
       if (faults.length > 0) found.push([seed, faults.join('; ')]);
     }
@@ -72,7 +72,7 @@ else {
   test('no word is lost or invented with a new item after a line break that an undone move carries away', () =>
     expectSeeds([779]));
   test('no word is lost or invented in code, formulas and callouts', { tags: 'rest' }, async () => {
-    for (const one of fc.sample(new Stories('technical'), { seed: 1, numRuns: 4 })) {
+    for (const one of await fc.sample(new Stories('technical'), { seed: 1, numRuns: 4 })) {
       const { faults } = await runStory(openInPage, one);
       // The model expects TeX to show as it was typed, and the export's judge draws no callouts or formulas.
       expect(faults.filter(fault => !/^(?:syntax|altered|views):/.test(fault))).toEqual([]);

@@ -1,6 +1,6 @@
 /** Runs a story on a driver's devices, and checks the result against the model. */
 import { diffArrays } from 'diff';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { assert } from '../../../base/assert.ts';
 import { clash } from './clash.ts';
 import type { Driver, OpenDriver } from './driver.ts';
@@ -110,7 +110,7 @@ export async function runSeed(
 ): Promise<string | undefined> {
   let kind: string | undefined;
   let report: string | undefined;
-  const property = fc.asyncProperty(stories, async story => {
+  const property = fc.property(stories, async story => {
     const outcome = await runStory(open, story);
     const kinds = outcome.faults.map(fault => fault.split(':')[0]);
     kind ??= kinds[0];
@@ -118,7 +118,8 @@ export async function runSeed(
     report = `Seed ${String(seed)}: ${reportOf(story, outcome)}`;
     return false;
   });
-  const { failed, errorInstance } = await fc.check(property, { seed, numRuns: 1, endOnFailure: !shrinks });
-  if (failed && report === undefined) throw new Error('the devices did not open', { cause: errorInstance });
+  await fc.assert(property, { seed, numRuns: 1, endOnFailure: !shrinks }).catch((cause: unknown) => {
+    if (report === undefined) throw new Error('the devices did not open', { cause });
+  });
   return report;
 }

@@ -2,7 +2,7 @@
  * Random stories. A step holds only numbers, which choose among whatever the editor offers when the
  * step runs. So a new command joins by itself, and a story stays valid when steps are taken out.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** By how often they occur. */
 const actions = {
@@ -99,7 +99,7 @@ export class Stories extends fc.Arbitrary<Story> {
   canShrinkWithoutContext(_value: unknown): _value is Story {
     return false;
   }
-  shrink(story: Story, sizeMax: unknown): fc.Stream<fc.Value<Story>> {
-    return fc.stream(shorter(story, Number(sizeMax)));
+  shrink(story: Story, sizeMax: unknown): Generator<fc.Value<Story>> {
+    return shorter(story, Number(sizeMax));
   }
 }

@@ -26,8 +26,8 @@ const toldAt = ({ bookings }: ReturnType<typeof playGroup>, device: number, atMs
 test(
   'under any faults, a consensus group books no place twice, and the run is deterministic',
   { tags: 'slow' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(groupExperiments({ forMs: 8000, steps: 16, hasTwins: false }), experiment => {
         const recording = playGroup(experiment);
         const { messages, knots, knowledge, links, verdicts, work, endsMs } = recording;
@@ -51,10 +51,10 @@ test(
 test.each(['tendermint', 'pbft'] as const)(
   '%s tolerates one of four members running twice, under any other faults',
   { tags: 'rest' },
-  engine => {
+  async engine => {
     const devices = ['Ana', 'Bo', 'Cleo', 'Dov', 'Dov’s twin'];
     const group = { engine, twins: [3, 4] } as const;
-    fc.assert(
+    await fc.assert(
       fc.property(groupExperiments({ forMs: 8000, steps: 16 }), experiment => {
         const steps: readonly Step[] = [
           ...experiment.steps,

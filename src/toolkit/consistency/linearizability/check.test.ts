@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { atLeast, share } from '../../../../scripts/commit.mjs';
 import { SeededRandom } from '../../../base/random.ts';
@@ -96,9 +96,9 @@ function withoutForesight<State, Input, Output>(
 }
 
 describe.each(cases)('$model.name, compared with trying every order', ({ model, histories }) => {
-  test('the verdict is that of the definition, and a linearization shows it', { tags: 'rest' }, () => {
+  test('the verdict is that of the definition, and a linearization shows it', { tags: 'rest' }, async () => {
     const met = { linearizable: 0, 'not-linearizable': 0, unknown: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(histories({ ties: true }), history => {
         const verdict = check(model, history);
         met[verdict.type]++;
@@ -117,8 +117,8 @@ describe.each(cases)('$model.name, compared with trying every order', ({ model, 
     expect(met.linearizable).toBeGreaterThan(atLeast(200));
   });
 
-  test('the operation reported as blocked cannot be linearized with those that returned before it, though they can without it', () => {
-    fc.assert(
+  test('the operation reported as blocked cannot be linearized with those that returned before it, though they can without it', async () => {
+    await fc.assert(
       fc.property(histories({ ties: false }), history => {
         const verdict = check(model, history);
         if (verdict.type !== 'not-linearizable') return;
@@ -139,7 +139,7 @@ describe.each(cases)('$model.name, compared with trying every order', ({ model, 
     );
   });
 
-  test('the shortcuts of the search change no verdict, only the steps', { tags: 'rest' }, () => {
+  test('the shortcuts of the search change no verdict, only the steps', { tags: 'rest' }, async () => {
     let inputs = 0;
     const plain: typeof model = {
       ...withoutForesight(model),
@@ -147,7 +147,7 @@ describe.each(cases)('$model.name, compared with trying every order', ({ model, 
       // No two are twins.
       inputText: () => String(inputs++),
     };
-    fc.assert(
+    await fc.assert(
       fc.property(histories({ ties: true, most: 14 }), history => {
         const [short, long] = [check(model, history), check(plain, history)];
         expect(short.type).toBe(long.type);
@@ -162,16 +162,16 @@ describe.each(cases)('$model.name, compared with trying every order', ({ model, 
     // Of the same histories every time: of some others a shortcut costs more than it saves.
     const steps = { short: 0, plain: 0 };
     // A measurement on fixed inputs: one costly history among random ones could outweigh the rest.
-    for (const history of fc.sample(histories({ ties: true, most: 14 }), { seed: 1, numRuns: 1000 })) {
+    for (const history of await fc.sample(histories({ ties: true, most: 14 }), { seed: 1, numRuns: 1000 })) {
       steps.short += check(model, history).steps;
       steps.plain += check(plain, history).steps;
     }
     expect(steps.short).toBeLessThan(steps.plain);
   });
 
-  test('a budget that runs out gives no verdict, never a wrong one', () => {
+  test('a budget that runs out gives no verdict, never a wrong one', async () => {
     const met = { linearizable: 0, 'not-linearizable': 0, unknown: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(histories({ ties: true }), fc.integer({ min: 1, max: 20 }), (history, budget) => {
         const verdict = check(model, history, { budget });
         met[verdict.type]++;
@@ -183,8 +183,8 @@ describe.each(cases)('$model.name, compared with trying every order', ({ model, 
     expect(met.unknown).toBeGreaterThan(atLeast(30));
   });
 
-  test('the same history gives the same verdict in the same steps', () => {
-    fc.assert(
+  test('the same history gives the same verdict in the same steps', async () => {
+    await fc.assert(
       fc.property(histories({ ties: true }), history => {
         expect(check(model, history)).toEqual(check(model, structuredClone(history)));
       }),

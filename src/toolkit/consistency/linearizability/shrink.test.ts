@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../../base/random.ts';
 import { isLegal } from './brute-force.model.ts';
@@ -87,39 +87,43 @@ describe('a failing history shrinks', () => {
 });
 
 describe.each(cases)('of a $model.name', ({ model, histories }) => {
-  test('a part is left that fails, on the same object, with no operation too many', { tags: 'rest' }, () => {
-    fc.assert(
-      fc.property(histories({ ties: true }), history => {
-        const verdict = check(model, history);
-        if (verdict.type !== 'not-linearizable') return;
-        const least = shrink(model, history, verdict);
-        expect(least.isMinimal).toBe(true);
-        expect(least.history).toEqual(least.indexes.map(index => history[index]));
-        const { type, object, operations, blocked } = least.verdict;
-        expect(check(model, least.history)).toMatchObject({ type, object, operations, blocked });
-        expect(isLegal(model, least.history, least.verdict.prefix)).toBe(true);
-        expect(object).toBe(verdict.object);
-        // What an answer shows of those that may have come before it has one left that explains it.
-        const end = history[verdict.blocked]!.returnedAt as number;
-        for (const operation of least.history) {
-          const explains = (by: Operation<unknown, unknown>) =>
-            by !== operation && by.invokedAt <= Math.min(end, operation.returnedAt ?? Infinity)
-              ? model.shows(operation, by)
-              : undefined;
-          const left = least.history.map(explains);
-          for (const by of history)
-            if (model.objectOf(by.input) === verdict.object)
-              expect([...left, undefined]).toContain(explains(by));
-        }
-        // One that only reads, and that nothing rests on, can always go: so none is left that
-        // could.
-        for (const [index, { input, output }] of least.history.entries()) {
-          if (!model.isReadOnly(input, output)) continue;
-          const without = least.history.filter((_, other) => other !== index);
-          expect(check(model, without).type).toBe('linearizable');
-        }
-      }),
-      { numRuns: 1000 },
-    );
-  });
+  test(
+    'a part is left that fails, on the same object, with no operation too many',
+    { tags: 'rest' },
+    async () => {
+      await fc.assert(
+        fc.property(histories({ ties: true }), history => {
+          const verdict = check(model, history);
+          if (verdict.type !== 'not-linearizable') return;
+          const least = shrink(model, history, verdict);
+          expect(least.isMinimal).toBe(true);
+          expect(least.history).toEqual(least.indexes.map(index => history[index]));
+          const { type, object, operations, blocked } = least.verdict;
+          expect(check(model, least.history)).toMatchObject({ type, object, operations, blocked });
+          expect(isLegal(model, least.history, least.verdict.prefix)).toBe(true);
+          expect(object).toBe(verdict.object);
+          // What an answer shows of those that may have come before it has one left that explains it.
+          const end = history[verdict.blocked]!.returnedAt as number;
+          for (const operation of least.history) {
+            const explains = (by: Operation<unknown, unknown>) =>
+              by !== operation && by.invokedAt <= Math.min(end, operation.returnedAt ?? Infinity)
+                ? model.shows(operation, by)
+                : undefined;
+            const left = least.history.map(explains);
+            for (const by of history)
+              if (model.objectOf(by.input) === verdict.object)
+                expect([...left, undefined]).toContain(explains(by));
+          }
+          // One that only reads, and that nothing rests on, can always go: so none is left that
+          // could.
+          for (const [index, { input, output }] of least.history.entries()) {
+            if (!model.isReadOnly(input, output)) continue;
+            const without = least.history.filter((_, other) => other !== index);
+            expect(check(model, without).type).toBe('linearizable');
+          }
+        }),
+        { numRuns: 1000 },
+      );
+    },
+  );
 });

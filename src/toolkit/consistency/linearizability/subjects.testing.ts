@@ -4,7 +4,7 @@
  * then some answers get lost and some are changed, so that about half of them are linearizable and
  * the others only just not.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { appendModel, type AppendInput, type AppendOutput } from './models/append.ts';
 import { casModel, type CasInput, type CasOutput } from './models/compare-and-set.ts';
 import { lockModel, type LockInput, type LockOutput } from './models/lock.ts';

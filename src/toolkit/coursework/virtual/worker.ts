@@ -4,7 +4,7 @@
  * source of events, so a plan always runs the same way.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { inspect, types } from 'node:util';
+import { inspect } from 'node:util';
 import { parentPort, workerData } from 'node:worker_threads';
 import { SeededRandom } from '../../../base/random.ts';
 import { Network } from '../network.ts';
@@ -36,7 +36,7 @@ let blame: ((error: unknown, event?: ErrorEvent) => void) | undefined;
 /** An error as Node prints it, without the runner's own stack frames. */
 function linesOf(error: unknown): string[] {
   const isOwnFrame = /^\s+at .*(?:node:|file:|<anonymous>\)|src.coursework)/;
-  const lines = (types.isNativeError(error) ? String(error.stack) : inspect(error)).split('\n');
+  const lines = (Error.isError(error) ? String(error.stack) : inspect(error)).split('\n');
   return lines.filter(line => line.trim() !== '' && !isOwnFrame.test(line)).slice(0, 6);
 }
 

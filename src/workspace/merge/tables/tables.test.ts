@@ -3,7 +3,7 @@
  * editors, so it reaches races of four and five edits.
  */
 import { EditorState } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { TextOp } from '../../../crdt/text/messages.ts';
 import { decodeTextState, encodeTextState } from '../../../crdt/text/state-codec.ts';
@@ -128,9 +128,9 @@ const anyStep = fc.tuple(
 test(
   '[TABLE1] [TABLE3] [TABLE4] [TABLE5] [TABLE7] every letter stays once in its row and column, or is in Review',
   { tags: 'rest' },
-  () => {
+  async () => {
     const starts = fc.constantFrom(table, `T\n\n${table}\n\nE`);
-    fc.assert(
+    await fc.assert(
       fc.property(starts, fc.noBias(fc.array(anyStep, { maxLength: 40, size: 'max' })), (start, steps) => {
         const { devices, settle } = devicesOn(start, 3);
         const authors = new Map<string, Device | undefined>(
@@ -207,9 +207,9 @@ test(
 test(
   '[TABLE2] commands do to a moved table what they do to a grid, also after saving it',
   { tags: 'rest' },
-  () => {
+  async () => {
     const anyCommand = fc.constantFrom(...(Object.keys(commands).slice(0, -1) as (keyof typeof commands)[]));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(anyCommand, fc.nat(5), fc.nat(5)), { maxLength: 20, size: 'max' }),
         steps => {

@@ -1,5 +1,5 @@
 /** Several connected people type in one paragraph. Their keys cross on the way, so all of it is one concurrent round. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../base/random.ts';
 import { page as pageId } from '../../../replica/line.testing.ts';
@@ -84,7 +84,7 @@ test('people who correct their own typos cause no conflict', { tags: 'rest' }, a
 test('long random typing causes no conflict and loses no word', { tags: 'slow' }, async () => {
   const style = fc.constantFrom('whole words', 'single keys');
   await fc.assert(
-    fc.asyncProperty(style, fc.integer({ min: 2, max: 4 }), fc.constant(40), fc.nat(), expectAllKept),
+    fc.property(style, fc.integer({ min: 2, max: 4 }), fc.constant(40), fc.nat(), expectAllKept),
     {
       numRuns: 8,
     },

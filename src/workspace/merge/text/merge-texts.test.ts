@@ -4,7 +4,7 @@
 import { ensureSyntaxTree } from '@codemirror/language';
 import { EditorState, type TransactionSpec } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { micromark } from 'micromark';
 import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 import { gfmTaskListItem, gfmTaskListItemHtml } from 'micromark-extension-gfm-task-list-item';
@@ -256,8 +256,8 @@ function expectSoundMerges(wanted: readonly Case[]): void {
 test(
   'after any two commands at once no syntax shows, tables are rectangular, and no value is invented or lost unmarked',
   { tags: 'slow' },
-  () => {
-    expectSoundMerges(fc.sample(fc.noBias(anyPair), 300));
+  async () => {
+    expectSoundMerges(await fc.sample(fc.noBias(anyPair), { numRuns: 300 }));
   },
 );
 

@@ -1,5 +1,5 @@
 /** Moves beside other people's edits, in real editors on real replicas. All three devices repair at once. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { isListed } from '../../../app/testing/merging/judge.ts';
 import { openPeerloom } from '../../../app/testing/merging/peerloom.ts';
@@ -84,7 +84,7 @@ test('[MERGE8] a moved line that someone else deletes, moves or corrects stays o
 test(
   '[MERGE8] a line stays one line for sampled pairs of a move and a concurrent edit',
   { tags: 'rest' },
-  () => expectOneLine(fc.sample(fc.noBias(fc.constantFrom(...pairs)), 15)),
+  async () => expectOneLine(await fc.sample(fc.noBias(fc.constantFrom(...pairs)), { numRuns: 15 })),
 );
 
 test('[MERGE8] a line stays one line for every pair of a move and a concurrent edit', { tags: 'slow' }, () =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scan } from '../grammar/scan.ts';
 import { rowsOf, today, verdictOf, zone } from './phrases.testing.ts';
@@ -36,10 +36,10 @@ test.each(['en-US', 'de-DE', 'fr-CA', 'es-ES'])(
 test(
   '[DATE4] whatever is typed, each number is read, in the name, or named as not understood',
   { tags: 'rest' },
-  () => {
+  async () => {
     const word = fc.constantFrom(...new Set(allRows.flatMap(([phrase]) => phrase.split(' '))));
     const digitsOf = (text: string): string => (text.match(/\d/g) ?? []).sort().join('');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { minLength: 1, maxLength: 12 }), words => {
         const text = words.join(' ');
         const { line, chosen, label, unread } = scan(text);

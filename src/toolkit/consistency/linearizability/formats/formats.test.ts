@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { check } from '../check.ts';
 import { casModel, type CasInput, type CasOutput } from '../models/compare-and-set.ts';
@@ -201,7 +201,7 @@ describe('histories of the key-value store', () => {
   });
 });
 
-test('whatever a file holds, a reader answers', () => {
+test('whatever a file holds, a reader answers', async () => {
   const pieces = fc.constantFrom(
     'INFO  jepsen.util - ',
     '0',
@@ -217,7 +217,7 @@ test('whatever a file holds, a reader answers', () => {
     '}',
     ':value nil',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(
         fc.string(),

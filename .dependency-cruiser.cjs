@@ -89,7 +89,7 @@ const PACKAGES = {
   '(lit|lit-html|lit-element|@lit|@lit-labs|@fontsource-variable)': 'ui recording/diagram guests/page app lab/page playground',
   '(intl-messageformat|@formatjs)': 'ui',
   'qr': 'ui app /signaling-server',
-  '(temporal-polyfill|ical.js|chrono-node|windows-iana|tinykeys|dompurify|yaml|temml)': 'app',
+  '(temporal-polyfill|ical.js|chrono-node|windows-iana|tinykeys|dompurify|yaml|temml|write-excel-file)': 'app',
   'minisearch': 'app lab',
   '(micromark[-a-z]*|[hm]d?ast-util-[-a-z]+|chardet|mammoth|numfmt|modern-tar|@rgrove|@zip.js)': 'app',
   '(selfsigned|@nats-io)': '/signaling-server',
@@ -191,7 +191,7 @@ const hygieneRules = [
   // Types may name each other, and a chunk may load later ones.
   { name: 'no-cycles', severity: 'error', from: {}, to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only', 'dynamic-import'] } } },
   // It would slip past every rule above. The build resolves the exceptions.
-  { name: 'resolvable', severity: 'error', from: {}, to: { couldNotResolve: true, pathNot: ['^virtual:', '^write-excel-file/sync$'] } },
+  { name: 'resolvable', severity: 'error', from: {}, to: { couldNotResolve: true, pathNot: '^virtual:' } },
 ];
 
 module.exports = {

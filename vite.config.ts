@@ -91,8 +91,6 @@ const inPackage = (path: string): string => fileURLToPath(new URL(`node_modules/
 export const allowedForms = {
   // The usual one asks the page's parser, which no Worker has and Trusted Types refuse.
   'decode-named-character-reference': inPackage('decode-named-character-reference/index.js'),
-  // The usual one packs larger sheets in a Worker made of text.
-  'write-excel-file/sync': inPackage('write-excel-file/modules/export/writeXlsxFileUniversal.js'),
 };
 
 /**

@@ -89,7 +89,6 @@ const inBrowser = {
     'scripts/test/trace-failures.ts',
     'src/app/testing/reset-page.ts',
   ],
-  attachmentsDir: 'test-results/attachments',
   // Generous, because a busy machine is no failure.
   testTimeout: 300_000,
   expect: { poll: { timeout: 60_000 } },
@@ -147,6 +146,7 @@ export default defineConfig({
   test: {
     // The parts and tiers of a run transform the same modules.
     fsModuleCache: true,
+    attachmentsDir: 'test-results/attachments',
     coverage: {
       include: ['{src,headless,signaling-server}/**/*.ts'],
       exclude: ['**/*.{model,testing,d}.ts', '**/*-suite.ts', '**/testing/**'],
@@ -250,7 +250,7 @@ export default defineConfig({
             'qr/decode.js',
             'temporal-polyfill',
             'tinykeys',
-            'write-excel-file/sync',
+            'write-excel-file/universal-single-thread',
             'simple-peer/index.js',
             'y-protocols/awareness',
             'yaml',

@@ -1,4 +1,4 @@
-import { createPrivateKey, diffieHellman, createPublicKey } from 'node:crypto';
+import { createPublicKey, diffieHellman, generateKeyPairSync } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { fromHex, toBase64Url } from './bytes.ts';
 import { isWeakEncryptionKey } from './weak-keys.ts';
@@ -25,15 +25,7 @@ test.each(Object.entries({ ...order, ...notCanonical }))(
 );
 
 test('[NET103] the refused keys are really weak: Node will not agree on a secret with one of small order', () => {
-  const own = createPrivateKey({
-    key: {
-      kty: 'OKP',
-      crv: 'X25519',
-      d: toBase64Url(new Uint8Array(32).fill(7)),
-      x: toBase64Url(fromHex(order.one)),
-    },
-    format: 'jwk',
-  });
+  const own = generateKeyPairSync('x25519').privateKey;
   for (const key of Object.values(order)) {
     const theirs = createPublicKey({
       key: { kty: 'OKP', crv: 'X25519', x: toBase64Url(fromHex(key)) },

@@ -2,7 +2,8 @@
  * Exports tables as an Excel workbook or as CSV. User text never becomes a formula: a workbook declares each
  * cell's type, and in CSV a leading character keeps a spreadsheet from evaluating it.
  */
-import { generateXlsxFileSync } from 'write-excel-file/sync';
+// The usual entry packs larger sheets in a Worker made of text, which our policy refuses.
+import writeXlsxFile, { type Cell as SheetCell } from 'write-excel-file/universal-single-thread';
 import type { Cell, Table } from '../../workspace/export/tables.ts';
 
 // Both formats load as one chunk.
@@ -17,22 +18,19 @@ const widthMax = 60;
 /** In English, like the headings of an export. */
 const cutMark = ' [Cut: a cell holds 32,767 characters. The CSV export has all of it.]';
 
-/** In a workbook `_x0041_` is an A. */
-function asText(text: string): string {
-  const escaped = text.slice(0, unitsMax + 1).replace(/_(?=x[\da-f]{4}_)/gi, '_x005F_');
-  return escaped.length <= unitsMax ? escaped : escaped.slice(0, unitsMax - cutMark.length) + cutMark;
-}
+const fitted = (text: string): string =>
+  text.length <= unitsMax ? text : text.slice(0, unitsMax - cutMark.length) + cutMark;
 
 /** A workbook has no time zones: people read the time of their own clock. */
 const localTime = (date: Date): Date => new Date(date.getTime() - date.getTimezoneOffset() * 60_000);
 
-function cellOf(cell: Cell) {
+function cellOf(cell: Cell): SheetCell {
   if (cell === undefined) return null;
   if (cell instanceof Date)
     return { value: localTime(cell), type: Date, format: 'yyyy-mm-dd hh:mm', alignVertical: 'top' };
   if (typeof cell === 'number') return { value: cell, type: Number, alignVertical: 'top' };
   // The cell stays text even after it is edited in Excel.
-  return { value: asText(cell), type: String, format: '@', wrap: true, alignVertical: 'top' };
+  return { value: fitted(cell), type: String, format: '@', wrap: true, alignVertical: 'top' };
 }
 
 /** As wide as its longest line, within reason. */
@@ -75,11 +73,9 @@ export function workbookOf(tables: readonly Table[]): Promise<Blob> {
     columns: head.map((title, n) => ({ width: widthOf([title, ...rows.map(row => row[n])]) })),
     stickyRowsCount: 1,
     data: [
-      head.map(value => ({ value, type: String, fontWeight: 'bold' })),
+      head.map((value): SheetCell => ({ value, type: String, fontWeight: 'bold' })),
       ...rows.map(row => row.map(cellOf)),
     ],
   }));
-  return generateXlsxFileSync(sheets, undefined, undefined, () =>
-    Promise.reject(new Error('These sheets have no pictures.')),
-  );
+  return writeXlsxFile(sheets).toBlob();
 }

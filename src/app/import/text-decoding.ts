@@ -60,6 +60,8 @@ const supersets: Readonly<Record<string, string>> = {
 const guessesOf = (bytes: Uint8Array): string[] =>
   analyse(bytes.subarray(0, sampleBytes))
     .filter(({ name, confidence }) => name !== 'ASCII' && confidence > confidenceMin)
+    // A single zero byte makes UTF-16 possible.
+    .filter(({ name, confidence }) => !name.startsWith('UTF-16') || confidence === 100)
     .map(({ name }) => supersets[name] ?? name.toLowerCase());
 
 /** How other alphabets look in Windows-1252. `chardet` overlooks a few such names among English words. */

@@ -27,6 +27,7 @@ let isCounting = false;
 /** Call this before any library code runs whose steps you want to know. */
 export function countSteps(): void {
   setFlagsFromString('--no-opt');
+  setFlagsFromString('--no-maglev');
   session.post('Profiler.enable');
   session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
   isCounting = true;

@@ -41,10 +41,12 @@ test.each([
   ['lab-panel', ['Logs', 'commit index', 'Dov']],
 ])('%s is saved as an SVG that any program reads', async (tag, expected) => {
   const part = await shown(tag);
+  // A part is laid out again once it has measured itself.
+  for (const one of expected)
+    await expect.poll(() => read(pictureOf(part)).words.toLowerCase()).toContain(one.toLowerCase());
   const svg = pictureOf(part);
-  const { picture, words } = read(svg);
+  const { picture } = read(svg);
   expect(picture.querySelector('parsererror')).toBeNull();
-  for (const one of expected) expect(words.toLowerCase()).toContain(one.toLowerCase());
   // No other program knows these.
   expect(svg).not.toMatch(/foreignObject|class=|var\(|oklch|oklab|color-mix|light-dark|NaN|undefined/);
   const { width, height } = await loads(svg);

@@ -1,5 +1,5 @@
 /**
- * How long Node may try one address of a name that has several (NET172). Node abandons an address after 250 ms and
+ * How long Node may try one address of a name that has several (NET172). Node abandons an address after 500 ms and
  * tries the next, so on a line with a longer round trip only the last address can connect. A longer fixed time would
  * delay everyone whose first address is dead. So the time follows the rule of all deadlines, for each server.
  */
@@ -66,9 +66,10 @@ export class AddressDeadline {
 
   /** Learns from a rejection of the global `fetch`, which does not show its sockets. */
   noteFailedFetch(error: unknown): void {
-    const { code, errors = [] } = (error as { cause?: Failure & { errors?: Failure[] } }).cause ?? {};
-    const hasAbandoned = code === 'UND_ERR_CONNECT_TIMEOUT' || errors.some(one => one.code === 'ETIMEDOUT');
-    if (hasAbandoned && !errors.some(one => this.#showsOutage(one))) this.#timeouts++;
+    const { code, cause } = (error as { cause?: Failure & { cause?: { errors?: Failure[] } } }).cause ?? {};
+    // It has this code also if one address was abandoned, and then lists each address's failure.
+    if (code === 'UND_ERR_CONNECT_TIMEOUT' && !cause?.errors?.some(one => this.#showsOutage(one)))
+      this.#timeouts++;
   }
 
   /** More time would not help then, and behind a dead first address it would delay the server's return. */

@@ -1,6 +1,6 @@
 /** One plan of shifts, as a spreadsheet of each locale saves it. */
 import { describe, expect, test } from 'vitest';
-import { generateXlsxFileSync } from 'write-excel-file/sync';
+import writeXlsxFile from 'write-excel-file/universal-single-thread';
 import { readExcel } from '../../import/formats/excel.ts';
 import { locales, messageIn } from '../dates/phrases/locales.testing.ts';
 import { rowsOfFile } from '../list.ts';
@@ -99,9 +99,7 @@ describe.each(locales)('[DATE1] shifts saved in %s', locale => {
         const sheets = [
           { sheet: 'Shifts', data: [head.map(text), ...body], columns: [{ width: 9 }], stickyRowsCount: 1 },
         ];
-        const file = await generateXlsxFileSync(sheets, undefined, undefined, () =>
-          Promise.reject(new Error('no pictures')),
-        );
+        const file = await writeXlsxFile(sheets).toBlob();
         const [sheet] = await readExcel(new Uint8Array(await file.arrayBuffer()));
         expect(read(sheet!.csv).slots, sheet!.csv).toEqual(expected);
       }

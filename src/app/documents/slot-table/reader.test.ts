@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { generateXlsxFileSync } from 'write-excel-file/sync';
+import writeXlsxFile from 'write-excel-file/universal-single-thread';
 import { readExcel } from '../../import/formats/excel.ts';
 import { readCalendar } from '../dates/icalendar.ts';
 import { readText, rowsOfFile } from '../list.ts';
@@ -90,12 +90,7 @@ test.each([
     number(3, '0'),
   ];
   const data = [head.split(';').map(value => ({ value, type: String })), row];
-  const file = await generateXlsxFileSync(
-    [{ sheet: 'Shifts', data, columns: [{ width: 9 }], stickyRowsCount: 1 }],
-    undefined,
-    undefined,
-    () => Promise.reject(new Error('no pictures')),
-  );
+  const file = await writeXlsxFile([{ sheet: 'Shifts', data }]).toBlob();
   const [sheet] = await readExcel(new Uint8Array(await file.arrayBuffer()));
   expect(read(sheet!.csv)).toEqual(evident);
 });

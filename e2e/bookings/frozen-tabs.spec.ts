@@ -1,16 +1,37 @@
 /** Real tabs that are hidden and then frozen, as on a phone. */
-import type { BrowserContext, Page } from '@playwright/test';
+import { once } from 'node:events';
+import type { BrowserContext, ConnectOverCDPTransport, Page } from '@playwright/test';
 import { Booker } from './booking.ts';
 import { chromium } from '../support/browsers.ts';
 import { startChromium } from '../support/puppets.ts';
 import { expect, test as base } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
+/** Playwright emulates the focus in every page, which then counts as visible. This connection turns that off. */
+async function withRealFocus(url: string): Promise<ConnectOverCDPTransport> {
+  const socket = new WebSocket(url);
+  const transport: ConnectOverCDPTransport = {
+    send(message: { method?: string }) {
+      const isEmulation = message.method === 'Emulation.setFocusEmulationEnabled';
+      socket.send(JSON.stringify(isEmulation ? { ...message, params: { enabled: false } } : message));
+    },
+    close: () => socket.close(),
+  };
+  socket.addEventListener('message', ({ data }) =>
+    transport.onmessage?.(JSON.parse(data as string) as object),
+  );
+  socket.addEventListener('close', () => transport.onclose?.());
+  await once(socket, 'open');
+  return transport;
+}
+
 const test = base.extend<{ phone: BrowserContext }>({
-  // The pages of Playwright's own browser always count as visible, and a visible page cannot be frozen.
+  // A visible page cannot be frozen.
   phone: async ({}, use) => {
     const started = await startChromium();
-    const browser = await chromium.connectOverCDP(started.wsEndpoint(), { noDefaults: true });
+    const browser = await chromium.connectOverCDP(await withRealFocus(started.wsEndpoint()), {
+      noDefaults: true,
+    });
     await use(browser.contexts()[0]!);
     await started.close();
   },

@@ -230,9 +230,9 @@ test('a club plans a date, books, waits, assigns cards, and finds what is new af
   await showRail(cleo);
   await expect(rail(cleo).getByRole('link', { name: 'Later' })).toHaveAccessibleDescription('Changed');
   await expect(rail(cleo).getByRole('link', { name: 'Jobs' })).toHaveAccessibleDescription('2 new');
-  await button(cleo, 'What’s new 4').waitFor();
+  await button(cleo, 'What’s new 5').waitFor();
   await look(cleo, 'rail-phone');
-  await button(cleo, 'What’s new 4').click();
+  await button(cleo, 'What’s new 5').click();
   for (const said of [
     'You moved up from the waiting list',
     'Ana assigned you a card',
@@ -247,7 +247,7 @@ test('a club plans a date, books, waits, assigns cards, and finds what is new af
   await cleo.keyboard.press('Escape');
   await look(cleo, 'board-phone');
   await showRail(cleo);
-  await button(cleo, 'What’s new 2').click();
+  await button(cleo, 'What’s new 3').click();
   await button(cleo, 'Mark all as seen').click();
   await expect(button(cleo, /^What’s new/)).toBeHidden();
   await button(ana, /^What’s new/).click();

@@ -8,6 +8,7 @@ import {
   type Browser,
   type BrowserContext,
   type ConnectOverCDPOptions,
+  type ConnectOverCDPTransport,
   type LaunchOptions,
 } from '@playwright/test';
 import type * as puppeteer from 'puppeteer-core';
@@ -50,8 +51,8 @@ export function watchBrowser(browser: Browser): Browser {
 export const chromium = {
   executablePath: () => plain.executablePath(),
   launch: async (options: LaunchOptions) => watchBrowser(await plain.launch(options)),
-  connectOverCDP: async (url: string, options?: ConnectOverCDPOptions) =>
-    watchBrowser(await plain.connectOverCDP(url, options)),
+  connectOverCDP: async (transport: ConnectOverCDPTransport, options?: ConnectOverCDPOptions) =>
+    watchBrowser(await plain.connectOverCDP(transport, options)),
   launchPersistentContext: async (...args: Parameters<typeof plain.launchPersistentContext>) =>
     watchContext(await plain.launchPersistentContext(...args)),
 };

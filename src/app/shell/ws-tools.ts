@@ -4,7 +4,7 @@
  */
 import { LitElement, html, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
-import { createKeybindingsHandler } from 'tinykeys';
+import { matchKeybindingPress, parseKeybinding } from 'tinykeys';
 import { load } from '../chunks.ts';
 import { commands, type Command, type CommandActions, type CommandId } from './commands.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
@@ -47,10 +47,17 @@ export class WsTools extends LitElement {
 
   constructor() {
     super();
-    const bindings = commands.flatMap(command => this.#bindings(command));
-    const match = createKeybindingsHandler(Object.fromEntries(bindings));
+    const bindings = commands
+      .flatMap(command => this.#bindings(command))
+      .flatMap(([keys, run]) => parseKeybinding(keys).map(press => ({ press, run })));
+    // Every match runs: a key may type one command's letter at the place of another's.
+    const match = (event: KeyboardEvent): void => {
+      for (const { press, run } of bindings) if (matchKeybindingPress(event, press)) run(event);
+    };
     // In a text, only keys with Ctrl or Command are commands. Other keys need not wait for the matching.
     const pressed = (event: KeyboardEvent): void => {
+      // Autofill sends such events without a key.
+      if (!(event instanceof KeyboardEvent)) return;
       if (event.ctrlKey || event.metaKey || !isText(event.composedPath()[0])) match(event);
     };
     this.addController({

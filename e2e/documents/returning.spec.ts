@@ -167,6 +167,9 @@ test('a closed folder, a board’s cards and a page’s Contents show where some
   await expect(folder).toHaveAccessibleDescription('Changed');
   await bo.page.getByRole('link', { name: 'Sprint' }).click();
   await expect(bo.page.locator('.card[data-unseen]')).toHaveText([/Ask the landowner/]);
+  await expect(bo.page.locator('.card[data-unseen]')).toHaveAccessibleDescription(
+    /^changed since you looked/,
+  );
   await bar.getByRole('button', { name: 'Done' }).click();
   await expect(bo.page.locator('.card[data-unseen]')).toHaveCount(0);
   await folder.click();

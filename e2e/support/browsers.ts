@@ -51,8 +51,9 @@ export function watchBrowser(browser: Browser): Browser {
 export const chromium = {
   executablePath: () => plain.executablePath(),
   launch: async (options: LaunchOptions) => watchBrowser(await plain.launch(options)),
-  connectOverCDP: async (transport: ConnectOverCDPTransport, options?: ConnectOverCDPOptions) =>
-    watchBrowser(await plain.connectOverCDP(transport, options)),
+  connectOverCDP: async (to: string | ConnectOverCDPTransport, options?: ConnectOverCDPOptions) =>
+    // Each form is an overload of its own.
+    watchBrowser(await plain.connectOverCDP(to as string, options)),
   launchPersistentContext: async (...args: Parameters<typeof plain.launchPersistentContext>) =>
     watchContext(await plain.launchPersistentContext(...args)),
 };

@@ -3,8 +3,6 @@
  * and the Review panel has the others until someone picks (src/space/pages/conflicts.ts).
  */
 import type { DeviceId, DocumentId, ReplicaId } from '../../base/ids.ts';
-import type { OpId } from '../../crdt/context.ts';
-import { positionOfCharacter } from '../../space/tables/labels.ts';
 import { keyOf } from '../../base/values.ts';
 import {
   conflictType,
@@ -14,6 +12,8 @@ import {
   type Conflict,
   type ConflictVersion,
 } from '../../space/pages/conflicts.ts';
+import { closeEntry } from '../model/review.ts';
+import { deleteCharacters, restoredAs } from './characters.ts';
 import type { MergeSession } from './session.ts';
 import { recordRestores } from './tables/duplicates.ts';
 import { tidyPage } from './tables/tidying.ts';
@@ -27,34 +27,32 @@ type Session = Pick<MergeSession, 'catalogue' | 'pageOf'>;
 /** An entry must fit into one transaction. */
 const unitsMax = 50_000;
 
-/** The text holds the first version, from `first` to `last`. False if Review does not hold the others. */
-function addConflict(
-  { catalogue }: Session,
+/** Puts all versions into Review, and only then leaves the first of them in the text. */
+export function storeVersions(
+  session: Session,
   documentId: DocumentId,
-  first: OpId,
-  last: OpId,
-  versions: readonly ConflictVersion[],
-  typed: Conflict['typed'],
-): boolean {
-  const texts = versions.map(({ text }) => text).join('\n');
-  if (texts.length > unitsMax) return false;
+  { first, last, versions: unnamed, kept, dropped, typed = [] }: Replacement,
+  deviceOf: (replicaId: ReplicaId) => DeviceId | undefined,
+): void {
+  const { catalogue } = session;
+  const versions = unnamed.map(({ replicaId, text }) => ({ author: deviceOf(replicaId), text }));
+  if (versions.map(({ text }) => text).join('\n').length > unitsMax) return;
+  const ends = [keyOf(first.id), keyOf(last.id)];
   const entries = catalogue.document.map('review');
   const entry = [
     conflictType,
     documentId,
-    keyOf(first),
-    keyOf(last),
+    ...ends,
     '',
     versions.map(({ author = null, text }) => [author, text]),
-    typed.map(version => version.map(({ id, text }) => [keyOf(id), text])),
+    typed.map(version => charactersOf(version).map(({ id, text }) => [keyOf(id), text])),
   ];
   // Devices that know the same edits write the same key. A key survives erasing the history, so it must not
   // reveal the text.
   let key = [
     documentId,
     conflictType,
-    keyOf(first),
-    keyOf(last),
+    ...ends,
     ...versions.map(({ author = '', text }) => author.slice(0, 6) + String(text.length)),
   ].join(' ');
   while (
@@ -63,26 +61,9 @@ function addConflict(
   )
     key += '+';
   if (!entries.has(key)) catalogue.transact(document => void document.map('review').set(key, entry));
-  return true;
-}
-
-/** Puts all versions into Review, and only then leaves the first of them in the text. */
-export function storeVersions(
-  session: Session,
-  documentId: DocumentId,
-  { first, last, versions, kept, dropped, typed = [] }: Replacement,
-  deviceOf: (replicaId: ReplicaId) => DeviceId | undefined,
-): void {
-  const named = versions.map(({ replicaId, text }) => ({ author: deviceOf(replicaId), text }));
-  if (!addConflict(session, documentId, first.id, last.id, named, typed.map(charactersOf))) return;
   session.pageOf(documentId).transact(transaction =>
     transaction.untracked(() => {
-      const { text } = transaction;
-      for (const { id } of dropped) {
-        const { at = 0, isShown } = positionOfCharacter(text, id) ?? {};
-        if (isShown === true)
-          transaction.replace(at, at + (/[\ud800-\udbff]/.test(text.slice(at, at + 1)) ? 2 : 1));
-      }
+      deleteCharacters(transaction, dropped);
       transaction.restore(charactersOf(kept));
       recordRestores(transaction);
     }),
@@ -90,20 +71,11 @@ export function storeVersions(
 }
 
 function close({ catalogue }: Session, keys: readonly string[]): void {
-  for (const key of keys)
-    catalogue.transact(document => {
-      document.map('review').delete(key);
-      document.root.gSet('reviewed').add(key);
-    });
+  for (const key of keys) catalogue.transact(document => closeEntry(document, { key }));
 }
 
 export function closeSettledConflicts(session: Session): void {
-  close(
-    session,
-    storedConflicts(session)
-      .filter(({ isSettled }) => isSettled)
-      .map(({ key }) => key),
-  );
+  for (const { key, isSettled } of storedConflicts(session)) if (isSettled) close(session, [key]);
 }
 
 /** Without `text`, the page stays as it is. */
@@ -119,7 +91,7 @@ export function resolveConflict(session: Session, key: string, text?: string): v
     if (from < to) transaction.replace(from, to, text);
     // Inserts at the tombstone itself. If its table cell is deleted, the text then goes to Review, and not
     // into a neighbouring cell.
-    else transaction.insertBefore(from, text, transaction.text.extras?.restores.current(anchor) ?? anchor);
+    else transaction.insertBefore(from, text, restoredAs(transaction.text, anchor));
     transaction.closeGroup();
   });
   tidyPage(session, documentId);

@@ -14,18 +14,13 @@ import type { MergeSession } from './session.ts';
 import { recordRestores } from './tables/duplicates.ts';
 import { openConflicts, resolveConflict, type Conflict } from './conflicts.ts';
 import { pointToRivals } from './rivals.ts';
-
-const currentOf = (text: Text, id: OpId): OpId => text.extras?.restores.current(id) ?? id;
-const isShown = (text: Text, id: OpId): boolean => positionOfCharacter(text, id)?.isShown === true;
+import { deleteCharacters, includes, isShown, restoredAs } from './characters.ts';
 
 /** Whether this character is a copy of a deleted one, which an undo or an automatic repair inserted. */
-const isRestored = (text: Text, { replicaId, counter }: OpId): boolean =>
-  [...(text.extras?.restores.all() ?? [])]
-    .flatMap(({ restored }) => restored)
-    .some(
-      ({ start, end, to }) =>
-        to.replicaId === replicaId && to.counter <= counter && counter < to.counter + end - start,
-    );
+function isRestored(text: Text, id: OpId): boolean {
+  const all = [...(text.extras?.restores.all() ?? [])].flatMap(({ restored }) => restored);
+  return all.some(({ start, end, to }) => includes([{ target: to, length: end - start }], id));
+}
 
 /** Whether its author has since typed up to another letter, directly after it. */
 function isContinued(text: Text, version: readonly KnownText[]): boolean {
@@ -82,13 +77,11 @@ export class ContinuedValues {
       const { space, original, copy } = separator;
       if (
         separator.documentId !== documentId ||
-        opKey(currentOf(text, original)) === opKey(currentOf(text, copy))
+        opKey(restoredAs(text, original)) === opKey(restoredAs(text, copy))
       )
         continue;
       this.#separators.delete(separator);
-      const position = positionOfCharacter(text, space);
-      if (position?.isShown)
-        page.transact(edit => edit.untracked(() => edit.replace(position.at, position.at + 1)));
+      page.transact(edit => edit.untracked(() => deleteCharacters(edit, [{ id: space }])));
     }
   }
 
@@ -110,7 +103,7 @@ export class ContinuedValues {
   #writeBack(edit: TextTransaction, documentId: DocumentId, version: readonly KnownText[]): void {
     const { text } = edit;
     const missing = version.filter(
-      ({ id }) => positionOfCharacter(text, currentOf(text, id))?.isShown === false,
+      ({ id }) => positionOfCharacter(text, restoredAs(text, id))?.isShown === false,
     );
     const original = missing[0]?.id;
     if (original === undefined) return;
@@ -119,6 +112,6 @@ export class ContinuedValues {
     if (isFirst) edit.insertBefore(at, ' ', original);
     edit.restore(missing);
     if (isFirst)
-      this.#separators.add({ documentId, space: edit.idAt(at), original, copy: currentOf(text, original) });
+      this.#separators.add({ documentId, space: edit.idAt(at), original, copy: restoredAs(text, original) });
   }
 }

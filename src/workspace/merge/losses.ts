@@ -3,6 +3,7 @@
  * that was deleted concurrently. The state cannot tell: a tree keeps only the winning value (TREE6),
  * and a later rename clears a register's siblings. The log can, whichever version wrote it.
  */
+import { groupBy } from '../../base/group-by.ts';
 import type { DeviceId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -42,7 +43,7 @@ interface Register {
 }
 interface Deletion extends Origin {
   readonly id: OpId;
-  readonly target: Target;
+  readonly target: Target & { readonly documentId: DocumentId };
 }
 /** One section of a batch (its operations on one document) that is not a deletion. */
 interface Work extends Origin {
@@ -54,11 +55,11 @@ interface Work extends Origin {
 export function lossesIn(logged: readonly LoggedEdit[], context: LogContext): readonly ReviewEntry[] {
   const edits = new Edits(context.catalogueId);
   for (const edit of logged) edits.read(edit);
+  // A document's notes share the start of its id.
+  const work = groupBy(edits.work, ({ documentId }) => noteIdPrefix(documentId));
   return [
     ...[...edits.registers.values()].flatMap(register => overwritten(register, context)),
-    ...edits.deletions.flatMap(deletion =>
-      swallowed(deletion, edits.workOn(deletion.target.documentId), context),
-    ),
+    ...edits.deletions.flatMap(deletion => swallowed(deletion, work, context)),
   ];
 }
 
@@ -93,11 +94,10 @@ function overwritten({ target, type, writes }: Register, context: LogContext): R
     }));
 }
 
-function swallowed(deletion: Deletion, work: readonly Work[], context: LogContext): ReviewEntry[] {
+function swallowed(deletion: Deletion, work: Map<string, Work[]>, context: LogContext): ReviewEntry[] {
   const { id, target } = deletion;
   const { documentId, node } = target;
-  if (documentId === undefined) return [];
-  const concurrent = work.filter(one => areConcurrent(one, deletion));
+  const concurrent = work.get(noteIdPrefix(documentId))?.filter(one => areConcurrent(one, deletion)) ?? [];
   if (concurrent.length === 0) return [];
   const tree = node && context.document(documentId).tree(node.tree);
   if (node !== undefined && tree?.spotOf(node.id) === undefined) return [];
@@ -113,20 +113,11 @@ function swallowed(deletion: Deletion, work: readonly Work[], context: LogContex
 class Edits {
   readonly registers = new Map<string, Register>();
   readonly deletions: Deletion[] = [];
-  /** By the start of a document's id, which its notes share. */
-  readonly #work = new Map<string, Work[]>();
+  readonly work: Work[] = [];
   readonly #catalogueId: DocumentId;
 
   constructor(catalogueId: DocumentId) {
     this.#catalogueId = catalogueId;
-  }
-
-  /** The work on a document and on its notes. */
-  workOn(documentId: DocumentId | undefined): Work[] {
-    const prefix = documentId === undefined ? '' : noteIdPrefix(documentId);
-    const work = this.#work.get(prefix) ?? [];
-    this.#work.set(prefix, work);
-    return work;
   }
 
   read({ documentId, entries, ...origin }: LoggedEdit): void {
@@ -140,7 +131,7 @@ class Edits {
         this.#readRoot(entry, work);
       }
     }
-    if (this.deletions.length === deletions) this.workOn(documentId).push(work);
+    if (this.deletions.length === deletions) this.work.push(work);
   }
 
   #readTree({ container, ops }: EditEntry, work: Work): void {
@@ -188,7 +179,7 @@ class Edits {
       if (target === undefined) continue;
       if (key === 'title') {
         this.#write(target, 'title', origin, op, value);
-        this.workOn(target.documentId).push({ ...origin, ...target, keys: new Set() });
+        this.work.push({ ...origin, ...target, keys: new Set() });
       } else if (key === 'purged' || (key === 'removed' && value === true))
         this.deletions.push({ ...origin, id, target });
     }

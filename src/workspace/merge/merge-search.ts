@@ -32,15 +32,10 @@ export interface SearchedStore {
 /** An open editor does this as the edits arrive. Where someone types, only it knows whether a word is being composed. */
 function rejoinLineEnds(session: MergeSession, window: Batches, typedLines: TypedLines): void {
   const { replica } = session;
-  const typedHere = [...textsIn(window)].filter(id => typedLines.isTypedHere(id));
+  const due = [...textsIn(window)].filter(id => session.isInWorkspace(id) && !typedLines.isTypedHere(id));
   for (const [documentId, ops] of window.flatMap(batch => [...textOpsIn(batch, replica)]))
     for (const op of ops)
-      if (
-        op.type === 'insert' &&
-        op.text.includes('\n') &&
-        !typedHere.includes(documentId) &&
-        session.isInWorkspace(documentId)
-      )
+      if (op.type === 'insert' && op.text.includes('\n') && due.includes(documentId))
         rejoinLineEnd(session.pageOf(documentId), replica.replicaId, idAt(op.id, op.text.indexOf('\n')));
 }
 

@@ -1,4 +1,5 @@
 /** Selects the entries of the Review panel that still need a decision. */
+import { groupBy } from '../../base/group-by.ts';
 import { assertNever } from '../../base/assert.ts';
 import { cleanTitle } from '../../base/values.ts';
 import { Note } from '../model/notes.ts';
@@ -19,11 +20,10 @@ export function noteOf(session: Session, { target: { documentId, node } }: Revie
  * at every keystroke, so a title is also left out if a longer one continues it.
  */
 export function openEntries(session: Session, entries: readonly ReviewEntry[]): readonly ReviewEntry[] {
-  const alike = new Map<string, ReviewEntry[]>();
-  for (const entry of entries) {
-    const key = `${targetKey(entry.target)} ${entry.type === 'shortened-title' ? 'title' : entry.type}`;
-    alike.set(key, [...(alike.get(key) ?? []), entry]);
-  }
+  const alike = groupBy(
+    entries,
+    ({ target, type }) => `${targetKey(target)} ${type === 'shortened-title' ? 'title' : type}`,
+  );
   return [...alike.values()].flatMap(group =>
     group.filter(
       (entry, at) => isOpen(session, entry) && !group.some((other, n) => covers(other, entry, n < at)),

@@ -12,35 +12,27 @@ import { storeVersions } from './conflicts.ts';
 import { pointToRivals } from './rivals.ts';
 import type { Replacement } from './text/replacements.ts';
 import type { Repair } from './text/weave.ts';
+import { spansOf } from './characters.ts';
 
 /** From the end, so that positions hold. At one position, the deletion comes first. */
-function changesOf(repair: Repair): TextChange[] {
-  const deletions: { from: number; to: number; insert: string }[] = [];
-  for (const at of [...repair.deleted].sort((a, b) => a - b)) {
-    const last = deletions.at(-1);
-    if (last?.to === at && !repair.inserted.has(at)) last.to++;
-    else deletions.push({ from: at, to: at + 1, insert: '' });
-  }
-  return [...deletions, ...[...repair.inserted].map(([at, insert]) => ({ from: at, to: at, insert }))].sort(
-    (a, b) => b.from - a.from,
-  );
+function changesOf({ deleted, inserted }: Repair): TextChange[] {
+  const deletions = spansOf(deleted, at => inserted.has(at)).map(span => ({ ...span, insert: '' }));
+  const insertions = [...inserted].map(([at, insert]) => ({ from: at, to: at, insert }));
+  return [...deletions, ...insertions].sort((a, b) => b.from - a.from);
 }
 
-/**
- * The starts of the lines that must be repaired together with one in which someone is typing, directly or
- * through other lines.
- */
+/** Extends `isTypedIn` to the lines that must be repaired together with such a line, directly or through others. */
 export function linkedToTyping(
   linked: readonly (readonly number[])[],
   markdown: string,
   isTypedIn: (at: number) => boolean,
-): Set<number> {
+): (at: number) => boolean {
   const groups = linked.map(group => [...new Set(group.map(at => lineAt(markdown, at).from))]);
   const waiting = new Set(groups.flat().filter(isTypedIn));
   // The loop also visits the lines that it adds.
   for (const line of waiting)
     for (const other of groups.filter(group => group.includes(line)).flat()) waiting.add(other);
-  return waiting;
+  return at => isTypedIn(at) || waiting.has(lineAt(markdown, at).from);
 }
 
 /** Returns whether part of the repair is postponed, because someone is typing there. */
@@ -52,14 +44,12 @@ export function writeRepair(
   isTypedIn: (at: number) => boolean,
 ): boolean {
   const page = session.pageOf(documentId);
-  const markdown = page.text();
   const deviceOf = (replicaId: ReplicaId) => session.replica.deviceOf(replicaId);
-  const waitingLines = linkedToTyping(repair.linkedLines, markdown, isTypedIn);
+  const mustWait = linkedToTyping(repair.linkedLines, page.text(), isTypedIn);
   let isWaiting = false;
   const due = <Part>(parts: readonly Part[], positionOf: (part: Part) => number): Part[] =>
     parts.filter(part => {
-      const at = positionOf(part);
-      const waits = isTypedIn(at) || waitingLines.has(lineAt(markdown, at).from);
+      const waits = mustWait(positionOf(part));
       isWaiting ||= waits;
       return !waits;
     });

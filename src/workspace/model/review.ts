@@ -77,7 +77,7 @@ export function addToReview(catalogue: Document, entry: ReviewEntry): void {
 
 export function closeEntry(
   catalogue: Document,
-  { key, type, parts = [] }: Pick<ReviewEntry, 'key' | 'type' | 'parts'>,
+  { key, type, parts = [] }: Pick<ReviewEntry, 'key'> & Partial<Pick<ReviewEntry, 'type' | 'parts'>>,
 ): void {
   for (const part of parts) closeEntry(catalogue, part);
   catalogue.map('review').delete(key);

@@ -13,6 +13,8 @@ import type { MergePage } from '../session.ts';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { isRow } from './layout.ts';
 import { positionOfCharacter } from '../../../space/tables/labels.ts';
+import { lineAt } from '../../../space/tables/syntax.ts';
+import { restoredAs } from '../characters.ts';
 
 /** How far back a line is searched. */
 const lineUnitsMax = 2000;
@@ -70,13 +72,10 @@ function* laterSiblingsOf(tree: RunTree, run: number, lineStart: number): Genera
 export function rejoinLineEnd(page: MergePage, ownId: ReplicaId | undefined, lineBreak: OpId): void {
   const text = page.crdt();
   const { tree } = text;
-  const position = positionOfCharacter(text, text.extras?.restores.current(lineBreak) ?? lineBreak);
+  const position = positionOfCharacter(text, restoredAs(text, lineBreak));
   if (position?.isShown !== true || lineBreak.replicaId === ownId) return;
-  const lead =
-    text
-      .slice(Math.max(0, position.at - lineUnitsMax), position.at)
-      .split('\n')
-      .at(-1) ?? '';
+  const before = text.slice(Math.max(0, position.at - lineUnitsMax), position.at);
+  const lead = lineAt(before, before.length).text;
   if (isRow(lead)) return;
   const run = tree.agents.find(lineBreak.replicaId, lineBreak.counter);
   for (const { from, to, fork, isLoose } of laterSiblingsOf(tree, run, position.at - lead.length)) {

@@ -3,6 +3,7 @@
  * text. Each character (unit) comes with its role, which records what it was (roles.ts). This deletes and
  * inserts only markup and line breaks.
  */
+import type { TextChange } from '../../../crdt/text/messages.ts';
 import { isInlineParsed } from '../../text/syntax/parser.ts';
 import { stylesOf } from './delimiters.ts';
 import { layoutOf, passagesOf } from './layout.ts';
@@ -74,18 +75,12 @@ export function restoreMarkup({
   return removeObstacles(escapeLineStarts(units, roles), roles);
 }
 
-export interface Change {
-  readonly from: number;
-  readonly to: number;
-  readonly insert: string;
-}
-
 /** The changes that lead to `after`, at the positions of `before`, which begins at `offset`. */
-export function changesTo(before: readonly Unit[], after: readonly Unit[], offset: number): Change[] {
+export function changesTo(before: readonly Unit[], after: readonly Unit[], offset: number): TextChange[] {
   const indexes = new Map<Unit | undefined, number>(
     [...before, undefined].map((unit, at) => [unit, offset + at]),
   );
-  const changes: Change[] = [];
+  const changes: TextChange[] = [];
   let from = offset;
   let insert = '';
   for (const unit of [...after, undefined]) {

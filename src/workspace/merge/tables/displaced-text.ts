@@ -3,6 +3,7 @@
  * receive that text in different portions, so each entry names its characters, and the Review panel joins the
  * entries of a row.
  */
+import { groupBy } from '../../../base/group-by.ts';
 import type { DocumentId, DeviceId, ReplicaId } from '../../../base/ids.ts';
 import { opKey, type OpId } from '../../../crdt/context.ts';
 import type { KnownText } from '../../../crdt/text/deleted-text.ts';
@@ -13,8 +14,10 @@ import { cellKey, positionOfCharacter, type CellLabel } from '../../../space/tab
 import { keyOf } from '../../../base/values.ts';
 import { nodeOf } from '../../model/edits.ts';
 import { addToReview, type ReviewEntry } from '../../model/review.ts';
+import { textOf } from '../markup/roles.ts';
 import type { MergeSession } from '../session.ts';
 import type { Displaced } from './tidy.ts';
+import { restoredAs } from '../characters.ts';
 
 export function reviewDisplaced(
   { catalogue }: Pick<MergeSession, 'catalogue'>,
@@ -45,36 +48,26 @@ export function displacedIn(text: Text, entries: readonly ReviewEntry[]): Displa
     const first = nodeOf(start);
     if (first === undefined) continue;
     for (const { index, 0: character } of entry.text.matchAll(/[^]/gu)) {
-      const id = text.extras?.restores.current(idAt(first, index)) ?? idAt(first, index);
+      const id = restoredAs(text, idAt(first, index));
       if (positionOfCharacter(text, id)?.isShown === false)
         characters.set(opKey(id), { id, text: character, cell: { table, row, column } });
     }
   }
-  const cells = new Map<string, { cell: CellLabel; pieces: KnownText[] }>();
-  for (const { cell, ...piece } of [...characters.values()].sort((a, b) => compareIds(text, a.id, b.id))) {
-    const known = cells.get(cellKey(cell)) ?? { cell, pieces: [] };
-    known.pieces.push(piece);
-    cells.set(cellKey(cell), known);
-  }
-  return [...cells.values()].filter(one => displacedTextOf(one) !== '');
+  const sorted = [...characters.values()].sort((a, b) => compareIds(text, a.id, b.id));
+  return [...groupBy(sorted, ({ cell }) => cellKey(cell)).values()]
+    .flatMap(pieces => (pieces[0] ? { cell: pieces[0].cell, pieces } : []))
+    .filter(one => displacedTextOf(one) !== '');
 }
 
-export const displacedTextOf = ({ pieces }: Displaced): string =>
-  pieces
-    .map(({ text }) => text)
-    .join('')
-    .trim();
+export const displacedTextOf = ({ pieces }: Displaced): string => textOf(pieces).trim();
 
 /** Replaces the entries of type `cell` by one for each row. */
 export function joinDisplaced(
   session: Pick<MergeSession, 'pageOf'>,
   entries: readonly ReviewEntry[],
 ): ReviewEntry[] {
-  const rows = new Map<string, ReviewEntry[]>();
-  for (const entry of entries.filter(({ type }) => type === 'cell')) {
-    const row = entry.key.split(' ', 3).join(' ');
-    rows.set(row, [...(rows.get(row) ?? []), entry]);
-  }
+  const inCells = entries.filter(({ type }) => type === 'cell');
+  const rows = groupBy(inCells, ({ key }) => key.split(' ', 3).join(' '));
   const joined = [...rows.values()].flatMap(parts => {
     const first = parts.find(({ text }) => text.trim() !== '');
     const documentId = first?.target.documentId;

@@ -8,7 +8,7 @@ import { shownPositions } from '../../../crdt/text/shown-positions.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
 import { pipesOf } from '../../../space/tables/labels.ts';
-import { labelGone, labelRestored, maskOf } from './labelling.ts';
+import { labelGone, labelRestored, maskOf, spansIn } from './labelling.ts';
 
 /**
  * Older versions left both copies, and people may have kept either. So a replica tags the first character that
@@ -36,18 +36,9 @@ export function deleteDuplicates(transaction: TextTransaction): void {
   const duplicates = text.extras?.restores.duplicates ?? [];
   if (shownPositions(text, duplicates).length === 0) return;
   const consents = consentsIn(text);
-  const positions = shownPositions(
-    text,
-    duplicates.filter(({ target }) => consents(target)),
-  );
-  const mask = maskOf(text.length, positions);
-  labelGone(
-    transaction,
-    pipesOf(text).filter(({ at, isShown }) => isShown && mask[at] === 1),
-  );
-  let end = Infinity;
-  for (const { from, to } of positions.toSorted((a, b) => b.to - a.to)) {
-    if (from < end) transaction.replace(from, Math.min(to, end));
-    end = Math.min(end, from);
-  }
+  const consented = duplicates.filter(({ target }) => consents(target));
+  const mask = maskOf(text.length, shownPositions(text, consented));
+  const pipes = pipesOf(text).filter(({ at, isShown }) => isShown && mask[at] === 1);
+  labelGone(transaction, pipes);
+  for (const { from, to } of spansIn(mask).reverse()) transaction.replace(from, to);
 }

@@ -3,6 +3,7 @@
  * that ties a pipe to its table, row and column. It stays on the pipe's tombstone, so a pipe is either shown
  * or deleted (src/space/tables/labels.ts).
  */
+import { groupBy } from '../../../base/group-by.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import { closingColumn, labelsOf, pipesOf, type Pipe } from '../../../space/tables/labels.ts';
 import { lineAt, pipesIn } from '../../../space/tables/syntax.ts';
@@ -14,20 +15,16 @@ const cellContent = /(?:\\.|[^|\n])*/y;
 export class LabelledTables {
   readonly markdown: string;
   /** By table: its pipes in text order, tombstones included. */
-  readonly tables = new Map<string, Pipe[]>();
-  readonly shownAt = new Map<number, Pipe>();
+  readonly tables: ReadonlyMap<string, readonly Pipe[]>;
+  readonly shownAt: ReadonlyMap<number, Pipe>;
   readonly #loose: ReadonlySet<string>;
 
   constructor(text: Text) {
     this.markdown = text.toString();
     this.#loose = labelsOf(text).loose;
-    for (const pipe of pipesOf(text)) {
-      if (pipe.isShown && this.markdown[pipe.at] !== '|') continue;
-      const pipes = this.tables.get(pipe.table) ?? [];
-      pipes.push(pipe);
-      this.tables.set(pipe.table, pipes);
-      if (pipe.isShown) this.shownAt.set(pipe.at, pipe);
-    }
+    const pipes = pipesOf(text).filter(({ at, isShown }) => !isShown || this.markdown[at] === '|');
+    this.tables = groupBy(pipes, ({ table }) => table);
+    this.shownAt = new Map(pipes.filter(({ isShown }) => isShown).map(pipe => [pipe.at, pipe]));
   }
 
   shown(table: string): Pipe[] {

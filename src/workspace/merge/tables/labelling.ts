@@ -3,7 +3,6 @@
  * that ties a pipe to its table, row and column, so that concurrent edits merge by cell.
  */
 import { opKey, type OpId } from '../../../crdt/context.ts';
-import { idAt, lengthOfRanges } from '../../../crdt/text/id-range.ts';
 import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import {
@@ -18,6 +17,7 @@ import {
 } from '../../../space/tables/labels.ts';
 import { cellsIn, pipesIn, tablesIn, type TableLine } from '../../../space/tables/syntax.ts';
 import { LabelledTables, isClosing } from './labelled-tables.ts';
+import { copiesIn, spansOf } from '../characters.ts';
 
 /** A larger table is not drawn, and has no commands. */
 export const cellsMax = 4000;
@@ -102,6 +102,9 @@ export function maskOf(length: number, ranges: readonly TextSpan[]): Uint8Array 
   return mask;
 }
 
+export const spansIn = (mask: Uint8Array): TextSpan[] =>
+  spansOf([...mask.keys()].filter(at => mask[at] === 1));
+
 /**
  * The pipes that a deletion takes from a table, if it removes whole rows, whole columns or the whole table.
  * Empty if it takes the Markdown apart in some other way.
@@ -135,13 +138,9 @@ export function labelRestored(transaction: TextTransaction): void {
   const { byId } = labelsOf(transaction.text);
   if (byId.size === 0) return;
   const writer = new LabelWriter(transaction);
-  for (const { id, ranges } of transaction.ops.filter(op => op.type === 'restore')) {
-    let copy = idAt(id, -lengthOfRanges(ranges));
-    for (const { target, length } of ranges)
-      for (let offset = 0; offset < length; offset++) {
-        const label = byId.get(opKey(idAt(target, offset)));
-        if (label !== undefined && !byId.has(opKey(copy))) writer.cell(copy, label);
-        copy = idAt(copy, 1);
-      }
-  }
+  for (const restore of transaction.ops.filter(op => op.type === 'restore'))
+    for (const [original, copy] of copiesIn(restore)) {
+      const label = byId.get(opKey(original));
+      if (label !== undefined && !byId.has(opKey(copy))) writer.cell(copy, label);
+    }
 }

@@ -13,17 +13,9 @@ import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
 import { extentOf, movedUnitsMax, recentMovesOf, recordMove } from '../../../space/pages/moves.ts';
 import type { Move, MovedLine } from '../../../space/pages/moves.ts';
 import { positionOfCharacter } from '../../../space/tables/labels.ts';
+import { idsOf, includes, isShown, restoredAs, spansOf } from '../characters.ts';
 
-const restoredAs = (text: Text, id: OpId): OpId => text.extras?.restores.current(id) ?? id;
-const isShown = (text: Text, id: OpId): boolean => positionOfCharacter(text, id)?.isShown === true;
-const idsOf = ({ target, length }: IdRange): OpId[] => Array.from({ length }, (_, n) => idAt(target, n));
-
-const rangeOf = ({ id, text }: KnownText): IdRange => ({ target: id, length: text.length });
-const includes = (ranges: readonly IdRange[], { replicaId, counter }: OpId): boolean =>
-  ranges.some(
-    ({ target, length }) =>
-      target.replicaId === replicaId && target.counter <= counter && counter < target.counter + length,
-  );
+export const rangeOf = ({ id, text }: KnownText): IdRange => ({ target: id, length: text.length });
 
 /** The edit as if it had been made where its characters have moved since. */
 function followed(text: Text, moves: readonly Move[], edit: TextEdit): TextEdit {
@@ -57,11 +49,11 @@ function followed(text: Text, moves: readonly Move[], edit: TextEdit): TextEdit 
 
 function without(pieces: readonly KnownText[], keys: ReadonlySet<string>): KnownText[] {
   return pieces.flatMap(piece => {
-    const mask = idsOf(rangeOf(piece)).map(id => (keys.has(opKey(id)) ? ' ' : 'x'));
-    return [...mask.join('').matchAll(/x+/g)].map(({ index, 0: { length } }) => ({
-      ...(index === 0 && piece),
-      id: idAt(piece.id, index),
-      text: piece.text.slice(index, index + length),
+    const offsets = idsOf(rangeOf(piece)).flatMap((id, n) => (keys.has(opKey(id)) ? [] : n));
+    return spansOf(offsets).map(({ from, to }) => ({
+      ...(from === 0 && piece),
+      id: idAt(piece.id, from),
+      text: piece.text.slice(from, to),
     }));
   });
 }

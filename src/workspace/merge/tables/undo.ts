@@ -5,7 +5,6 @@
 import { opKey } from '../../../crdt/context.ts';
 import { knownText, type KnownText } from '../../../crdt/text/deleted-text.ts';
 import { idAt } from '../../../crdt/text/id-range.ts';
-import type { IdRange } from '../../../crdt/text/messages.ts';
 import { shownPositions } from '../../../crdt/text/shown-positions.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import type { TextEdit } from '../../../crdt/undo/text-edit.ts';
@@ -14,8 +13,9 @@ import { delimiterRow, headRow, labelsOf, type Pipe } from '../../../space/table
 import type { MergePage } from '../session.ts';
 import { recordRestores } from './duplicates.ts';
 import { LabelledTables, isClosing } from './labelled-tables.ts';
-import { labelGone, labelTables, maskOf, removedPipes, tableMargin } from './labelling.ts';
-import { recordMoveBack, undoStepOf, type UndoStep } from './undo-moves.ts';
+import { labelGone, labelTables, maskOf, removedPipes, spansIn, tableMargin } from './labelling.ts';
+import { rangeOf, recordMoveBack, undoStepOf, type UndoStep } from './undo-moves.ts';
+import { includes, restoredAs } from '../characters.ts';
 
 /**
  * Restores each cell directly after the tombstone of its own pipe. Restored as one piece, a row would stand
@@ -28,7 +28,7 @@ export function cellByCell(text: Text, deleted: readonly KnownText[]): KnownText
     let offset = 0;
     for (const part of known.text.split(/(?=\|)|(?=\n\|)|(?<=\|)(?=\n)/)) {
       const id = idAt(known.id, offset);
-      const place = text.extras?.restores.current(id) ?? id;
+      const place = restoredAs(text, id);
       const isApart = byId.has(opKey(place)) || (part.startsWith('\n') && part !== known.text);
       pieces.push({ ...(offset === 0 && known), id, text: part, ...(isApart && { place }) });
       offset += part.length;
@@ -70,18 +70,6 @@ function spareStructure(reading: LabelledTables, shown: readonly Pipe[], deleted
   }
 }
 
-function rangesIn(text: Text, mask: Uint8Array): IdRange[] {
-  const ranges: IdRange[] = [];
-  for (let from = mask.indexOf(1); from >= 0;) {
-    const end = mask.indexOf(0, from);
-    const to = end < 0 ? mask.length : end;
-    for (const piece of knownText(text.tree, from, to))
-      ranges.push({ target: piece.id, length: piece.text.length });
-    from = mask.indexOf(1, to);
-  }
-  return ranges;
-}
-
 /** Whether restored text would run into a word or a number. */
 function wouldSplice(text: Text, piece: KnownText): boolean {
   const at = text.indexOf({ id: piece.id, assoc: 1 }) ?? 0;
@@ -119,19 +107,12 @@ function adjusted(transaction: TextTransaction, edit: TextEdit): TextEdit | unde
     if (!holdsOtherText(reading, shown, removed, mask)) labelGone(transaction, removed);
     else {
       spareStructure(reading, shown, mask);
-      inserted = rangesIn(text, mask);
+      inserted = spansIn(mask).flatMap(({ from, to }) => knownText(text.tree, from, to).map(rangeOf));
       // A new row may have replaced an empty one. If the new row stays, the empty one does not come back.
       if (deleted.every(piece => /^[\s|]*$/.test(piece.text))) deleted = [];
     }
   }
-  const addedCells = edit.inserted.some(({ target, length }) =>
-    pipes.some(
-      ({ id }) =>
-        id.replicaId === target.replicaId &&
-        target.counter <= id.counter &&
-        id.counter < target.counter + length,
-    ),
-  );
+  const addedCells = pipes.some(({ id }) => includes(edit.inserted, id));
   if (addedCells && deleted.length === 0 && !mask.includes(1)) return undefined;
   return { inserted, deleted: cellByCell(text, deleted), marked: edit.marked };
 }

@@ -5,11 +5,12 @@
  * whose partner a merge or an undo has taken stays a delimiter.
  */
 import { opKey } from '../../../crdt/context.ts';
-import { idAt } from '../../../crdt/text/id-range.ts';
+import { lengthOfRanges } from '../../../crdt/text/id-range.ts';
 import { readRoles } from '../markup/read.ts';
 import { isOnePrefix } from '../markup/restore-blocks.ts';
 import { assign, spanOf, textOf, type Role, type Roles, type Unit } from '../markup/roles.ts';
-import { after, editsOf, isIn, isUndo, viewOf, type Char, type Edit, type Version } from './weave.ts';
+import { after, editsOf, isIn, isUndo, viewOf, walk, type Char, type Edit, type Version } from './weave.ts';
+import { copiesIn } from '../characters.ts';
 
 /** Letters that are typed among letters change no role. */
 const sign = /[\n*_~`[\]()\\#>+\-.:|]/;
@@ -73,38 +74,12 @@ export function originalsIn(chars: readonly Char[]): Map<Unit, Char> {
   const originals = new Map<Unit, Char>();
   const restores = editsOf(chars).flatMap(({ ops }) => ops.filter(op => op.type === 'restore'));
   const byId = new Map(restores.length > 0 ? chars.map(char => [opKey(char.id), char]) : []);
-  for (const { id, ranges } of restores) {
-    let offset = -ranges.reduce((sum, { length }) => sum + length, 0);
-    if (-offset > 10 * chars.length + 10_000) continue;
-    for (const { target, length } of ranges)
-      for (let n = 0; n < length; n++) {
-        const copy = byId.get(opKey(idAt(id, offset++)));
-        const original = byId.get(opKey(idAt(target, n)));
-        if (copy && original) originals.set(copy, original);
-      }
-  }
+  for (const op of restores.filter(({ ranges }) => lengthOfRanges(ranges) <= 10 * chars.length + 10_000))
+    for (const ids of copiesIn(op)) {
+      const [original, copy] = ids.map(id => byId.get(opKey(id)));
+      if (copy && original) originals.set(copy, original);
+    }
   return originals;
-}
-
-/**
- * Walks from `at` over the characters that a `Version` (one view of the text) shows, until `isEnd` says so.
- * Returns the last index.
- */
-function walk(
-  chars: readonly Char[],
-  version: Version,
-  at: number,
-  step: 1 | -1,
-  isEnd: (char: Char, last?: Char) => boolean,
-): number {
-  let last: Char | undefined;
-  for (let char = chars[at + step]; char; char = chars[at + step]) {
-    at += step;
-    if (!isIn(version, char)) continue;
-    if (isEnd(char, last)) break;
-    last = char;
-  }
-  return at;
 }
 
 function replay(
@@ -180,35 +155,23 @@ export function authoredRoles(chars: readonly Char[]): Roles {
   const roles = readRoles(viewOf(chars, () => false));
   const former: Roles = new Map();
   const originals = originalsIn(chars);
-  const fences = chars.flatMap(({ text }, at) =>
-    /[`~]/.test(text) &&
-    chars[at + 3]?.text !== text &&
-    chars[at + 1]?.text === text &&
-    chars[at + 2]?.text === text
-      ? at
-      : [],
-  );
+  const fences = [...textOf(chars).matchAll(/([`~])\1\1(?!\1)/g)].map(({ index }) => index);
   for (const turn of turnsOf(chars)) {
     const version = after(turn.last);
-    const around = (
-      from: number,
-      to: number,
-      isEnd: (char: Char, last?: Char) => boolean,
-    ): [number, number] => [walk(chars, version, from, -1, isEnd), walk(chars, version, to, 1, isEnd) + 1];
-    const [start, end] = around(turn.from, turn.to, () => true);
-    const touched = [
-      ...chars.slice(turn.from, turn.to + 1),
-      ...[chars[start], chars[end - 1]].filter(char => char?.text !== '\n'),
+    const walkOut = (isEnd?: (char: Char, last?: Char) => boolean): [number, number] => [
+      Math.max(0, walk(chars, version, turn.from, -1, isEnd)),
+      Math.min(chars.length - 1, walk(chars, version, turn.to, 1, isEnd)),
     ];
+    const [start, end] = walkOut();
+    const neighbours = [chars[start], chars[end]].filter(char => char?.text !== '\n');
+    const touched = [...chars.slice(turn.from, turn.to + 1), ...neighbours];
     const isAtLineStart = start === 0 || chars[start]?.text === '\n';
     if (!isAtLineStart && !touched.some(char => roles.has(char) || sign.test(char?.text ?? ''))) continue;
-    const [from, to] = around(turn.from, turn.to, (char, last) => char.text === '\n' && last?.text === '\n');
+    const [from, to] = walkOut((char, last) => char.text === '\n' && last?.text === '\n');
     // Whether a line is code depends on all fences above it, and a new fence changes all lines below.
-    const fencesAbove = fences.filter(
-      at => at < from && chars.slice(at, at + 1).some(char => isIn(version, char)),
-    );
-    const isNearCode = fencesAbove.length % 2 === 1 || fences.some(at => from <= at && at < to);
-    replay(isNearCode ? chars : chars.slice(from, to), turn, roles, originals, former);
+    const fencesAbove = fences.filter(at => at < from && isIn(version, chars[at] as Char));
+    const isNearCode = fencesAbove.length % 2 === 1 || fences.some(at => from <= at && at <= to);
+    replay(isNearCode ? chars : chars.slice(from, to + 1), turn, roles, originals, former);
   }
   return roles;
 }

@@ -4,12 +4,13 @@
  * is its original with all copies, and stands for one character of the page.
  */
 import { opKey, type OpId } from '../../../crdt/context.ts';
-import { idAt, lengthOfRanges } from '../../../crdt/text/id-range.ts';
+import { lengthOfRanges } from '../../../crdt/text/id-range.ts';
 import type { RestoreOp } from '../../../crdt/text/messages.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import { compareMoves, decodeMove, movedUnitsMax, type Move } from '../../../space/pages/moves.ts';
 import { positionOfCharacter } from '../../../space/tables/labels.ts';
 import { after, charsOf, isIn, type Char, type Edit } from './weave.ts';
+import { copiesIn, idsOf } from '../characters.ts';
 
 /** One member of a family. Its `text` is not read. */
 export interface Instance extends Char {
@@ -32,41 +33,35 @@ const bucketLength = 64;
 const bucketOf = ({ replicaId }: OpId, counter: number): string =>
   `${replicaId} ${String(Math.floor(counter / bucketLength))}`;
 
-export const movesIn = (text: Text, edits: readonly Edit[]): LoggedMove[] =>
-  edits
-    .flatMap(edit =>
-      edit.ops.flatMap(op => {
-        const move = op.type === 'mark' ? decodeMove(text, op) : undefined;
-        return move ? { ...move, edit } : [];
-      }),
-    )
-    .sort(compareMoves);
-
 export class Lineage {
-  readonly #text: Text;
+  readonly text: Text;
+  /** In their order. */
+  readonly moves: LoggedMove[] = [];
   readonly #instances = new Map<string, Instance>();
   readonly #index = new Map<string, { readonly op: Edit['ops'][number]; readonly edit: Edit }[]>();
 
-  /** `moves`: those of `edits`, from `movesIn`. */
-  constructor(text: Text, edits: readonly Edit[], moves: readonly LoggedMove[]) {
-    this.#text = text;
+  constructor(text: Text, edits: readonly Edit[]) {
+    this.text = text;
     for (const edit of edits)
       for (const op of edit.ops) {
+        const move = op.type === 'mark' ? decodeMove(text, op) : undefined;
+        if (move) this.moves.push({ ...move, edit });
         const [id, length] = charsOf(op);
         for (let at = id.counter - (id.counter % bucketLength); at < id.counter + length; at += bucketLength)
           if (!this.#index.get(bucketOf(id, at))?.push({ op, edit }))
             this.#index.set(bucketOf(id, at), [{ op, edit }]);
       }
+    this.moves.sort(compareMoves);
     for (const edit of edits) {
       for (const op of edit.ops) if (op.type === 'restore') this.#addRestore(op, edit);
-      for (const [n, move] of moves.entries()) if (move.edit === edit) this.#addMove(move, n + 1);
+      for (const [n, move] of this.moves.entries()) if (move.edit === edit) this.#addMove(move, n + 1);
     }
   }
 
   of(id: OpId): Instance {
     const known = this.#instances.get(opKey(id));
     if (known) return known;
-    const { at = 0, isShown = false } = positionOfCharacter(this.#text, id) ?? {};
+    const { at = 0, isShown = false } = positionOfCharacter(this.text, id) ?? {};
     const instance: Instance = {
       id,
       at,
@@ -93,22 +88,16 @@ export class Lineage {
 
   /** The copies of each passage that `edit` has restored. Cells are left out: their labels identify them. */
   restoredBy({ ops }: Edit): Instance[][] {
-    return ops.flatMap(op =>
-      op.type === 'insert' && op.text.length <= movedUnitsMax && !op.text.startsWith('|')
-        ? [
-            Array.from({ length: op.text.length }, (_, n) => this.of(idAt(op.id, n))).filter(
-              ({ source }) => source,
-            ),
-          ]
-        : [],
-    );
+    return ops
+      .filter(op => op.type === 'insert')
+      .filter(({ text }) => text.length <= movedUnitsMax && !text.startsWith('|'))
+      .map(({ id, text }) => idsOf({ target: id, length: text.length }).map(one => this.of(one)))
+      .map(chars => chars.filter(({ source }) => source));
   }
 
-  #addRestore({ id, ranges }: RestoreOp, edit: Edit): void {
-    let offset = -lengthOfRanges(ranges);
-    if (-offset > 2 * movedUnitsMax) return;
-    for (const { target, length } of ranges)
-      for (let n = 0; n < length; n++) link(this.of(idAt(target, n)), this.of(idAt(id, offset++)), edit, 0);
+  #addRestore(op: RestoreOp, edit: Edit): void {
+    if (lengthOfRanges(op.ranges) > 2 * movedUnitsMax) return;
+    for (const [original, copy] of copiesIn(op)) link(this.of(original), this.of(copy), edit, 0);
   }
 
   #addMove({ lines, edit }: LoggedMove, rank: number): void {

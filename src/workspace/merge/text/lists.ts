@@ -9,9 +9,8 @@
 import { linesOf } from '../markup/lines.ts';
 import { listItemsAround, type ListItem } from '../markup/list-model.ts';
 import type { Roles } from '../markup/roles.ts';
-import type { Lineage } from './lineage.ts';
-import { after, areConcurrent, editsOf, isUndo, roundsOf, textOf, viewOf } from './weave.ts';
-import type { Char, Edit, Repair } from './weave.ts';
+import { after, isUndo, personalEditsOf, roundsOf, textOf, viewOf } from './weave.ts';
+import type { Char, Edit, Merged, Repair } from './weave.ts';
 
 interface Item {
   readonly item: ListItem;
@@ -40,11 +39,9 @@ const itemsIn = (view: readonly Char[]): Item[] =>
  * line break since, and so has decided.
  */
 function tipsOf(chars: readonly Char[], roles: Roles): Edit[] {
-  const personal = (some: readonly Char[]): Edit[] => editsOf(some).filter(({ isAutomatic }) => !isAutomatic);
-  const last = personal(chars.filter(char => char.text === '\n' || roles.get(char)?.type === 'prefix')).at(
-    -1,
-  );
-  const round = roundsOf(personal(chars)).findLast(
+  const marks = chars.filter(char => char.text === '\n' || roles.get(char)?.type === 'prefix');
+  const last = personalEditsOf(marks).at(-1);
+  const round = roundsOf(personalEditsOf(chars)).findLast(
     one => last && one.some(({ order }) => order >= last.order),
   );
   return [...new Map(round?.map(edit => [edit.clock.chain, edit])).values()];
@@ -64,24 +61,11 @@ const staying = (chars: readonly Char[], { deleted }: Repair): Char[] =>
 /** Each device that repairs an item indents or numbers it. What the first one wrote stays. Call it before `repairMarkup`. */
 export function deleteRepeatedMarks(chars: readonly Char[], repair: Repair): void {
   if (!chars.some(isRepaired)) return;
-  for (const written of itemsIn(staying(chars, repair)).flatMap(({ blanks, digits }) => [blanks, digits])) {
-    const added = written.filter(isRepaired);
-    repair.delete(added.filter(({ insertedBy }) => areConcurrent(insertedBy, added[0]?.insertedBy)));
-  }
+  for (const { blanks, digits } of itemsIn(staying(chars, repair)))
+    for (const written of [blanks, digits]) repair.deleteCopies(written.filter(isRepaired));
 }
 
-/** An item's columns after the repair. */
-interface Columns {
-  readonly indent: number;
-  readonly inner: number;
-}
-
-export function repairLists(
-  chars: readonly Char[],
-  roles: Roles,
-  { familyOf }: Lineage,
-  repair: Repair,
-): void {
+export function repairLists({ chars, roles, familyOf, repair }: Merged): void {
   const tips = tipsOf(chars, roles);
   if (tips.length === 0) return;
   const views = tips.flatMap(tip => itemsIn(viewOf(chars, after(tip))));
@@ -98,8 +82,8 @@ export function repairLists(
   const indented = chars.filter(
     char => char.text === ' ' && isRepaired(char) && tips.every(after(char.insertedBy)),
   );
-  /** The last item and its ancestors, outermost first. */
-  let open: Columns[] = [];
+  /** The columns that the last item and its ancestors have after the repair, outermost first. */
+  let open: Pick<ListItem, 'indent' | 'inner'>[] = [];
   for (const one of itemsIn(staying(chars, repair))) {
     const { item, stop, from, blanks, digits } = one;
     const own = namesOf(one);

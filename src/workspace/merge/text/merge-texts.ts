@@ -9,35 +9,24 @@ import { heldBatches, windowOf } from '../../../replica/log/concurrent-batches.t
 import type { Replica } from '../../../replica/replica.ts';
 import { keyOf } from '../../../base/values.ts';
 import { hasMoves } from '../../../space/pages/moves.ts';
-import { lineAt } from '../../../space/tables/syntax.ts';
 import { readCatalogue } from '../../model/catalogue.ts';
 import { isNoteOf } from '../../model/note-ids.ts';
 import { duplicateStarts } from '../../model/notes.ts';
 import type { MergeSession } from '../session.ts';
 import { closeSettledConflicts } from '../conflicts.ts';
 import { isRow } from '../markup/layout.ts';
-import { runsOf } from '../markup/roles.ts';
+import { runsOf, textOf } from '../markup/roles.ts';
 import { authoredRoles } from './authored-roles.ts';
 import { quoteWholeWords } from './corrected-cells.ts';
 import { rebuiltLines } from './rebuilt-lines.ts';
-import { Lineage, movesIn } from './lineage.ts';
-import { followMoves, type Followed } from './moved-text.ts';
+import { Lineage } from './lineage.ts';
+import { followMoves } from './moved-text.ts';
 import { isReadingInserts } from './older-inserts.ts';
 import { lineStartsIn } from './own-lines.ts';
 import { editsIn, weavesOf, type Weave } from './read-weaves.ts';
 import { repairMarkup } from './repair-markup.ts';
 import { isRestored, isTypo, replacementsIn, type Replacement } from './replacements.ts';
-import {
-  Repair,
-  editsOf,
-  isUndo,
-  roundsOf,
-  shownOf,
-  split,
-  splitCells,
-  textOf,
-  unreadable,
-} from './weave.ts';
+import { Repair, editsOf, isUndo, roundsOf, shownOf, linesIn, splitCells, unreadable } from './weave.ts';
 import type { Char, Edit } from './weave.ts';
 import type { Batches } from '../../../replica/documents/text-ops.ts';
 import { undoneRivals } from './undone-rivals.ts';
@@ -57,7 +46,7 @@ const pastBatchesMax = 1000;
 /** The lines and cells. A line also begins at each of `starts`, which are positions. */
 function partsOf(chars: readonly Char[], starts: ReadonlySet<number>): { chars: Char[]; isCell: boolean }[] {
   return runsOf(chars, (_, next) => !(next.isShown && starts.has(next.at)))
-    .flatMap(run => split(run, ({ text, isShown }) => isShown && text === '\n'))
+    .flatMap(linesIn)
     .flatMap(({ chars: line }) => {
       const isCell = isRow(textOf(shownOf(line)));
       const parts = isCell
@@ -84,7 +73,7 @@ function examine(
   repair: Repair,
   duplicates: ReadonlySet<string>,
   text: Text,
-  lineage: Lineage,
+  { familyOf }: Lineage,
 ): Replacement[] {
   const roles = authoredRoles(chars);
   // Two copies of one stored note are not two people's lines: `Note` makes one of them.
@@ -117,8 +106,9 @@ function examine(
   const taken = new Set([...leaving, ...[...starts].map(({ at }) => at)]);
   if (!hasDuplicate) separateWords(unmoved, roles, ({ at }) => taken.has(at), repair);
   deleteRepeatedMarks(chars, repair);
-  repairMarkup(chars, roles, lineage, starts, leaving, repair);
-  repairLists(chars, roles, lineage, repair);
+  const merged = { chars, roles, familyOf, repair };
+  repairMarkup(merged, starts, leaving);
+  repairLists(merged);
   repair.rivals.push(...rebuiltLines(chars, roles, editsOf(recent)[0]?.order ?? Infinity, repair));
   return found;
 }
@@ -163,25 +153,10 @@ function repairText(
   );
   const duplicates = new Set(owner && duplicateStarts(replica.document(owner.documentId)).map(keyOf));
   const text = replica.text(documentId);
-  const lineage = new Lineage(text, history, movesIn(text, history));
+  const lineage = new Lineage(text, history);
   const found = weaves.flatMap(weave => examine(weave, repair, duplicates, text, lineage));
   for (const { recent } of weaves) if (!isIncomplete(recent)) quoteWholeWords(session, documentId, recent);
   return writeRepair(session, documentId, repair, found, isTypedIn);
-}
-
-/**
- * The moved lines that can be repaired now. One waits while someone types at its old or its new position
- * (MERGE5), and its other repairs wait with it.
- */
-function dueMoves(
-  markdown: string,
-  moves: readonly Followed[],
-  isTypedIn: (at: number) => boolean,
-): { due: Followed[]; isWaiting: (at: number) => boolean } {
-  const groups = moves.map(positionsOf);
-  const lines = linkedToTyping(groups, markdown, isTypedIn);
-  const isWaiting = (at: number): boolean => lines.has(lineAt(markdown, at).from);
-  return { due: moves.filter((_, n) => !groups[n]?.some(isWaiting)), isWaiting };
 }
 
 /** `window`: from `windowOf`. Unless it is `done`, a later call must cover this window too. */
@@ -212,12 +187,12 @@ export function mergeTexts(
   if (damaged.length > 0 && replica.isBatching) return 'not-ready';
   let outcome: 'done' | 'deferred' = 'done';
   for (const { id, weaves = [], moves } of damaged) {
-    const isTypedIn = typedLinesOf(id);
-    const { due, isWaiting } = dueMoves(replica.text(id).toString(), moves, isTypedIn);
+    // A moved line waits while someone types at its old or its new position (MERGE5), and its other repairs with it.
+    const mustWait = linkedToTyping(moves.map(positionsOf), replica.text(id).toString(), typedLinesOf(id));
+    const due = moves.filter(one => !positionsOf(one).some(mustWait));
     // The weaves do not have what this writes, so the other repairs wait for the next check.
     if (due.length > 0) writeMoves(session.pageOf(id), due);
-    const waits =
-      due.length > 0 || repairText(session, id, weaves, historyOf(id), at => isTypedIn(at) || isWaiting(at));
+    const waits = due.length > 0 || repairText(session, id, weaves, historyOf(id), mustWait);
     if (waits || moves.length > 0) outcome = 'deferred';
   }
   closeSettledConflicts(session);

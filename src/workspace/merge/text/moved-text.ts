@@ -12,7 +12,7 @@ import { comparePoints, nextPoint, pointOf, positionOf } from '../../../crdt/tex
 import type { Text } from '../../../crdt/text/text.ts';
 import type { Extent, MovedLine } from '../../../space/pages/moves.ts';
 import { runsOf } from '../markup/roles.ts';
-import { bestOf, isMeant, isMovedBy, Lineage, movesIn, surplusOf } from './lineage.ts';
+import { bestOf, isMeant, isMovedBy, Lineage, surplusOf } from './lineage.ts';
 import type { Instance, LoggedMove } from './lineage.ts';
 import { after, areConcurrent, editsOf, isUndo, roundsOf, shownOf, type Edit } from './weave.ts';
 
@@ -56,8 +56,8 @@ class Follower {
   /** An extent includes the tombstones of neighbours that moved earlier, which keep what was written among them. */
   readonly #claimed = new Set<Instance>();
 
-  constructor(text: Text, lineage: Lineage) {
-    this.#text = text;
+  constructor(lineage: Lineage) {
+    this.#text = lineage.text;
     this.#lineage = lineage;
   }
 
@@ -220,6 +220,7 @@ class Follower {
     const [first] = own;
     const last = [...own].at(-1);
     if (!first || !last || shownOf([...own]).length > 0) return undefined;
+    if (![...own].some(char => currentOf(char).isShown)) return undefined;
     const isUnseen = (other: Edit | undefined): boolean =>
       other?.isAutomatic === false && (first.insertedBy === edit || areConcurrent(other, edit));
     const carries: { chars: Instance[]; anchor: Instance; side: Carry['side'] }[] = [];
@@ -251,15 +252,12 @@ class Follower {
         ),
       )
       .map(currentOf);
-    const isShown = [...own].some(char => currentOf(char).isShown);
-    return isShown
-      ? {
-          surplus: shownOf(surplus).filter(char => !isBreak(this.#text, char)),
-          carries,
-          emptied: [],
-          chars: [],
-        }
-      : undefined;
+    return {
+      surplus: shownOf(surplus).filter(char => !isBreak(this.#text, char)),
+      carries,
+      emptied: [],
+      chars: [],
+    };
   }
 }
 
@@ -282,13 +280,14 @@ function wordsFirst(text: Text, carry: Carry): Carry[] {
 
 /** `edits`: the recent history of the text. */
 export function followMoves(text: Text, edits: readonly Edit[]): Followed[] {
-  const moves = edits.some(isUndo) || roundsOf(edits).length > 0 ? movesIn(text, edits) : [];
-  const restores = roundsOf(edits)
-    .flat()
-    .filter(edit => isUndo(edit) && !edit.isAutomatic && moves.every(move => move.edit !== edit));
-  if (moves.length + restores.length === 0) return [];
-  const lineage = new Lineage(text, edits, moves);
-  const follower = new Follower(text, lineage);
+  const concurrent = roundsOf(edits).flat();
+  if (!edits.some(isUndo) && concurrent.length === 0) return [];
+  const lineage = new Lineage(text, edits);
+  const { moves } = lineage;
+  const restores = concurrent.filter(
+    edit => isUndo(edit) && !edit.isAutomatic && moves.every(move => move.edit !== edit),
+  );
+  const follower = new Follower(lineage);
   const found: Followed[] = [];
   const families = new Set<unknown>();
   const add = (followed: Followed | undefined): void => {

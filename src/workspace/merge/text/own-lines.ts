@@ -4,7 +4,7 @@
  * (weave.ts).
  */
 import { isBlank, runsOf, type Roles } from '../markup/roles.ts';
-import { after, areConcurrent, isIn, shownOf, split, viewOf, type Char, type Edit } from './weave.ts';
+import { after, areConcurrent, isIn, linesIn, shownOf, viewOf, type Char, type Edit } from './weave.ts';
 
 /** A character of content, by its index in the weave: the lines' characters, deleted ones included. */
 interface Written {
@@ -48,7 +48,7 @@ function belongApart(chars: readonly Char[], a: Written, b: Written, roles: Role
 function startsOfGluedLines(chars: readonly Char[], roles: Roles): Set<Char> {
   const starts = new Set<Char>();
   const isWord = (char: Char): boolean => !isBlank(char) && !roles.has(char);
-  for (const { chars: line } of split(chars, ({ text, isShown }) => isShown && text === '\n')) {
+  for (const { chars: line } of linesIn(chars)) {
     const words = line.flatMap((char, n) => (char.isShown && isWord(char) ? n : []));
     if (words.some(n => line[n]?.text === '|')) continue;
     for (const [n, right] of words.entries()) {
@@ -125,14 +125,10 @@ export function lineStartsIn(chars: readonly Char[], roles: Roles): Set<Char> {
 /** Line breaks that several devices put before the same text at once, as each does that repairs it. The first stays. */
 export function repeatedBreaks(chars: readonly Char[], roles: Roles): Char[] {
   const wroteText = new Set(chars.flatMap(char => (isBlank(char) || roles.has(char) ? [] : char.insertedBy)));
+  const wroteBreak = new Set(chars.filter(({ text }) => text === '\n').map(({ insertedBy }) => insertedBy));
+  const isPartOfBreak = ({ insertedBy: edit }: Char): boolean =>
+    !!edit && wroteBreak.has(edit) && !wroteText.has(edit);
   // Each run is some line breaks with the markup that was inserted along with them, and the character after those.
-  const wroteBreak = new Set(
-    chars.flatMap(({ text, insertedBy }) =>
-      text === '\n' && insertedBy && !wroteText.has(insertedBy) ? insertedBy : [],
-    ),
-  );
-  const isPartOfBreak = ({ insertedBy }: Char): boolean =>
-    insertedBy !== undefined && wroteBreak.has(insertedBy);
   return runsOf(
     shownOf(chars),
     last => isPartOfBreak(last) && !/rule|fence/.test(roles.get(last)?.type ?? ''),

@@ -3,12 +3,13 @@
  * and its marks have landed. Each edit that changed the kind of that line on its author's screen has **chosen** a
  * kind. The line has a kind that nobody has overruled by a later choice.
  */
+import { groupBy } from '../../../base/group-by.ts';
 import { marksOf, prefixOf } from '../../text/line-marks.ts';
 import { isRow } from '../markup/layout.ts';
 import { removeObstacles } from '../markup/restore-blocks.ts';
-import { assign, isBlank, linesOf, textOf, unitsOf, type Roles, type Unit } from '../markup/roles.ts';
-import type { Lineage } from './lineage.ts';
-import { after, editsOf, isIn, isUndo, type Char, type Edit, type Version } from './weave.ts';
+import { assign, isBlank, linesOf, textOf, unitsOf, type Unit } from '../markup/roles.ts';
+import { after, isIn, isUndo, personalEditsOf, viewOf, walk } from './weave.ts';
+import type { Char, Edit, Merged, Version } from './weave.ts';
 
 /** A line on someone's screen. */
 interface Seen {
@@ -32,19 +33,12 @@ const latestOf = (edits: readonly Edit[]): Edit[] =>
 const isChar = (unit: Unit | undefined): unit is Char => unit !== undefined && 'id' in unit;
 
 /** `restored`: the merged lines after `restoreMarkup`. Returns them with their own marks. */
-export function withOwnMarks(
-  restored: readonly Unit[],
-  chars: readonly Char[],
-  roles: Roles,
-  { familyOf }: Lineage,
-): readonly Unit[] {
+export function withOwnMarks(restored: readonly Unit[], { chars, roles, familyOf }: Merged): readonly Unit[] {
   const isPrefix = (unit: Unit): boolean => roles.get(unit)?.type === 'prefix';
   const isWord = (unit: Unit): unit is Char => isChar(unit) && !isBlank(unit) && !roles.has(unit);
   const survivors = new Set(restored.filter(isWord).map(familyOf));
   /** The indexes of each character with its copies. */
-  const places = new Map<unknown, number[]>();
-  for (const [at, char] of chars.entries())
-    if (!places.get(familyOf(char))?.push(at)) places.set(familyOf(char), [at]);
+  const places = groupBy(chars.keys(), at => familyOf(chars[at] as Char));
   const placesOf = (char: Char): number[] => places.get(familyOf(char)) ?? [];
   /** The breaks and marks from two lines above the index `at` up to it. */
   const marksNear = (at: number): Char[] => {
@@ -58,16 +52,10 @@ export function withOwnMarks(
 
   /** The text before the index `at` as a version has it: its own line up to there, and then each line above. */
   function* linesAbove(at: number, version: Version): Generator<Char[], undefined> {
-    let line: Char[] = [];
-    for (let n = at - 1, char = chars[n]; char; char = chars[--n]) {
-      if (!isIn(version, char)) continue;
-      if (char.text !== '\n') line.push(char);
-      else {
-        yield line.reverse();
-        line = [];
-      }
+    for (let end = at, start; end >= 0; end = start) {
+      start = walk(chars, version, end, -1, ({ text }) => text === '\n');
+      yield viewOf(chars.slice(start + 1, end), version);
     }
-    yield line.reverse();
   }
   const marksIn = (line: readonly Unit[]): string => prefixOf(textOf(line.filter(isPrefix)));
   /** An empty line, a fence and a rule have no words, and end an item. */
@@ -93,9 +81,8 @@ export function withOwnMarks(
     if (!first || (first.insertedBy?.isAutomatic && !isUndo(first.insertedBy)) || isRow(textOf(line)))
       continue;
     const words = own.flatMap(placesOf);
-    const isPersonal = ({ isAutomatic }: Edit): boolean => !isAutomatic;
-    const writers = editsOf(words.flatMap(at => chars[at] ?? [])).filter(isPersonal);
-    const edits = [...editsOf(placesOf(first).flatMap(marksNear)).filter(isPersonal), ...writers.slice(0, 1)];
+    const writers = personalEditsOf(words.flatMap(at => chars[at] ?? []));
+    const edits = [...personalEditsOf(placesOf(first).flatMap(marksNear)), ...writers.slice(0, 1)];
     edits.sort((a, b) => a.order - b.order);
     const tips = latestOf(edits);
     // Whoever has edited here after seeing all of it has decided, unless this repair begins the line.

@@ -3,6 +3,7 @@
  * A **weave** has the lines' characters, deleted ones included, each with the edits that inserted and deleted
  * it (weave.ts).
  */
+import { groupBy } from '../../../base/group-by.ts';
 import { linesOf } from '../markup/lines.ts';
 import type { DocumentId } from '../../../base/ids.ts';
 import { runsOf } from '../../../crdt/text/deleted-text.ts';
@@ -38,21 +39,14 @@ const withoutLargeDeletion = (ops: readonly TextOp[]): readonly TextOp[] =>
 
 export function editsIn(window: Batches, log: Replica): ReadonlyMap<DocumentId, readonly Edit[]> {
   const texts = new Map<DocumentId, Edit[]>();
-  const clocks = clocksOf(window);
-  for (const [order, batch] of window.entries())
-    for (const [documentId, ops] of textOpsIn(batch, log)) {
-      const [edits, clock] = [texts.get(documentId) ?? [], clocks[order]];
-      if (clock !== undefined)
-        edits.push({
-          replicaId: batch.replicaId,
-          clock,
-          order,
-          wallMs: batch.stamp.wallMs,
-          ops: withoutLargeDeletion(ops),
-          isAutomatic: !hasPersonalEdit(batch, documentId),
-        });
-      texts.set(documentId, edits);
+  for (const [order, clock] of clocksOf(window).entries()) {
+    const batch = window[order] as Batches[number];
+    const origin = { replicaId: batch.replicaId, clock, order, wallMs: batch.stamp.wallMs };
+    for (const [id, ops] of textOpsIn(batch, log)) {
+      const edit = { ...origin, ops: withoutLargeDeletion(ops), isAutomatic: !hasPersonalEdit(batch, id) };
+      if (!texts.get(id)?.push(edit)) texts.set(id, [edit]);
     }
+  }
   return texts;
 }
 
@@ -178,20 +172,13 @@ function charsIn(
 
 /**
  * Copies of the characters with the edits that inserted and deleted them, and without those that were deleted
- * earlier. It is not `isComplete` while deleted text is being read from the disk.
+ * earlier. Undefined while deleted text is being read from the disk.
  */
-function woven(
-  regions: readonly Char[][],
-  edits: readonly Edit[],
-  log: Replica,
-): { weaves: Char[][]; isComplete: boolean } {
+function woven(regions: readonly Char[][], edits: readonly Edit[], log: Replica): Char[][] | undefined {
   const copies = regions.map(chars => chars.map((char): Char => ({ ...char, deletedBy: [] })));
   const byId = new Map<string, Map<number, Char>>();
-  for (const char of copies.flat())
-    byId.set(
-      char.id.replicaId,
-      (byId.get(char.id.replicaId) ?? new Map<number, Char>()).set(char.id.counter, char),
-    );
+  for (const [author, own] of groupBy(copies.flat(), ({ id }) => id.replicaId))
+    byId.set(author, new Map(own.map(char => [char.id.counter, char])));
   const note = (op: TextOp, edit?: Edit): void => {
     const [{ replicaId, counter }, length] = charsOf(op);
     const known = byId.get(replicaId);
@@ -205,7 +192,7 @@ function woven(
   };
   for (const edit of edits) for (const op of edit.ops) note(op, edit);
   const weaves = copies.map(chars => chars.filter(char => char.isShown || char.deletedBy.length > 0));
-  return { weaves, isComplete: readDeleted(weaves.flat(), log, note) };
+  return readDeleted(weaves.flat(), log, note) ? weaves : undefined;
 }
 
 /**
@@ -259,26 +246,18 @@ export function weavesOf(
     .map(region => charsIn(text, whole, region, deleted));
   let all = woven(bare, history(), log);
   // A deleted fence had its partner anywhere on the page.
-  if (
-    whole.length <= weaveUnitsMax &&
-    /```|~~~/.test(textOf(all.weaves.flat().filter(({ isShown }) => !isShown)))
-  ) {
+  const tombstones = all?.flat().filter(({ isShown }) => !isShown) ?? [];
+  if (whole.length <= weaveUnitsMax && /```|~~~/.test(textOf(tombstones))) {
     bare = [charsIn(text, whole, { from: 0, to: whole.length }, deleted)];
     all = woven(bare, history(), log);
   }
   const moved = rewrite ? woven(bare, rewrite(history()), log) : all;
-  const recent = woven(
-    bare,
-    edits.filter(({ order }) => order >= since),
-    log,
-  );
-
-  if (!recent.isComplete || !all.isComplete || !moved.isComplete) return undefined;
-  return all.weaves.flatMap((chars, at) => {
-    const [read = [], unmoved = []] = [chars, moved.weaves[at]].map(some =>
-      some?.filter(char => char.text !== ''),
-    );
-    const weave = { chars: read, unmoved, recent: recent.weaves[at] ?? [] };
+  const latest = edits.filter(({ order }) => order >= since);
+  const recent = woven(bare, latest, log);
+  if (!recent || !all || !moved) return undefined;
+  return all.flatMap((chars, at) => {
+    const [read = [], unmoved = []] = [chars, moved[at]].map(some => some?.filter(char => char.text !== ''));
+    const weave = { chars: read, unmoved, recent: recent[at] ?? [] };
     // Lines with only one author are as that author meant them.
     const authors = new Set(
       chars.flatMap(({ id, deletedBy }) => [id, ...deletedBy].map(({ replicaId }) => replicaId)),
@@ -293,10 +272,9 @@ export function weavesOf(
  * only the batches that hold some. False if it has to wait for the disk.
  */
 function readDeleted(chars: readonly Char[], log: Replica, note: (op: TextOp) => void): boolean {
+  const textless = chars.filter(({ text }) => text === '').sort((a, b) => a.id.counter - b.id.counter);
   // By author, the latest last.
-  const missing = new Map<string, Char[]>();
-  for (const char of chars.filter(({ text }) => text === '').sort((a, b) => a.id.counter - b.id.counter))
-    if (!missing.get(char.id.replicaId)?.push(char)) missing.set(char.id.replicaId, [char]);
+  const missing = groupBy(textless, ({ id }) => id.replicaId);
   for (let logIndex = log.delivered.length - 1; logIndex >= 0 && missing.size > 0; logIndex--) {
     const batch = log.delivered.at(logIndex);
     if (batch === undefined) {

@@ -3,7 +3,7 @@
  * line (MERGE11). All words are there, but it can misjudge a line's kind, depth or place, so Review points to them.
  */
 import type { Roles } from '../markup/roles.ts';
-import { editsOf, isBlank, split, type Char, type Edit, type Repair } from './weave.ts';
+import { editsOf, isBlank, linesIn, type Char, type Edit, type Repair } from './weave.ts';
 
 /** A moved line passes its neighbour, which may have children. */
 const reachInLines = 3;
@@ -11,7 +11,7 @@ const reachInLines = 3;
 /** The first letter of each. Call it once `repair` is complete. Edits before `since` have been examined. */
 export function rebuiltLines(chars: readonly Char[], roles: Roles, since: number, repair: Repair): Char[] {
   const isRecent = ({ order }: Edit): boolean => order >= since;
-  const lines = split(chars, ({ text, isShown }) => isShown && text === '\n').map(({ lead, chars: line }) => {
+  const lines = linesIn(chars).map(({ lead, chars: line }) => {
     const letter = line.find(char => char.isShown && !isBlank(char) && !roles.has(char));
     const breaks = line.concat(lead ?? []).filter(({ text }) => text === '\n');
     // A tick that follows its line decides nothing.

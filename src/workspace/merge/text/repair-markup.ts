@@ -6,10 +6,9 @@
 import { changesTo, restoreMarkup } from '../markup/restore.ts';
 import { runsOf, spanOf, textOf, unitsOf } from '../markup/roles.ts';
 import type { Roles, Span, Unit } from '../markup/roles.ts';
-import type { Lineage } from './lineage.ts';
 import { repeatedBreaks } from './own-lines.ts';
 import { withOwnMarks } from './own-marks.ts';
-import { shownOf, type Char, type Repair } from './weave.ts';
+import { shownOf, type Char, type Merged } from './weave.ts';
 
 const editOf = (unit: Unit | undefined) => (unit as Partial<Char> | undefined)?.insertedBy;
 
@@ -29,15 +28,10 @@ const pairsAcrossLines = (shown: readonly Char[], roles: Roles): [number, number
   });
 
 /** Text can have only one link. The author of an address that has lost to another gets a notice. */
-function noteLostLinks(
-  shown: readonly Char[],
-  roles: Roles,
-  restored: readonly Unit[],
-  repair: Repair,
-): void {
+function noteLostLinks({ chars, roles, repair }: Merged, restored: readonly Unit[]): void {
   const text = textOf(restored);
   const kept = new Set(restored);
-  for (const run of runsOf(shown, (a, b) => roles.get(a) === roles.get(b))) {
+  for (const run of runsOf(shownOf(chars), (a, b) => roles.get(a) === roles.get(b))) {
     const [char] = run;
     const span = spanOf(roles.get(char));
     if (
@@ -52,14 +46,8 @@ function noteLostLinks(
 }
 
 /** Adds to what `repair` has for these characters. `starts`: from `lineStartsIn`. `leaving`: the positions of those that go by other means. */
-export function repairMarkup(
-  chars: readonly Char[],
-  roles: Roles,
-  lineage: Lineage,
-  starts: ReadonlySet<Char>,
-  leaving: ReadonlySet<number>,
-  repair: Repair,
-): void {
+export function repairMarkup(merged: Merged, starts: ReadonlySet<Char>, leaving: ReadonlySet<number>): void {
+  const { chars, roles, repair } = merged;
   const shown = shownOf(chars);
   const from = shown[0]?.at;
   if (from === undefined) return;
@@ -77,8 +65,8 @@ export function repairMarkup(
     ...planned(from + shown.length),
   ];
   const splitPairs = pairsAcrossLines(shown, roles);
-  const restored = withOwnMarks(restoreMarkup({ units, deleted, roles, survives }), chars, roles, lineage);
-  noteLostLinks(shown, roles, restored, repair);
+  const restored = withOwnMarks(restoreMarkup({ units, deleted, roles, survives }), merged);
+  noteLostLinks(merged, restored);
   for (const change of changesTo(shown, restored, from)) {
     for (const [open, close] of splitPairs)
       if (open <= change.from && change.from <= close) repair.linkedLines.push([open, change.from, close]);

@@ -10,7 +10,7 @@ import { readInline } from '../markup/read.ts';
 import { runsOf } from '../markup/roles.ts';
 import { isShortValue } from '../short-value.ts';
 import { after, editsOf, isBlank, isIn, isUndo, roundsOf, shownOf, split, textOf, viewOf } from './weave.ts';
-import { unreadable, type Char, type Edit, type Repair, type Version } from './weave.ts';
+import { pipesAmong, unreadable, type Char, type Edit, type Repair, type Version } from './weave.ts';
 
 export interface Replacement {
   /** The ends of the version that stays in the text. */
@@ -196,11 +196,7 @@ export function replacementsIn(
   const contested = roundsOf(editsOf(chars.filter(char => !marks.has(char))))[0]?.[0];
   if (contested === undefined) return [];
   // No version reaches across a line break that is still there, or a table's pipes and padding.
-  const syntax = new Set(
-    chars.filter(
-      ({ text, isShown }, n) => (text === '\n' && isShown) || (text === '|' && chars[n - 1]?.text !== '\\'),
-    ),
-  );
+  const syntax = new Set([...pipesAmong(chars), ...shownOf(chars).filter(({ text }) => text === '\n')]);
   if (isCell)
     for (const char of [shownOf(chars)[0], shownOf(chars).at(-1)])
       if (char && isBlank(char)) syntax.add(char);

@@ -7,7 +7,7 @@ import type { OpId } from '../../../crdt/context.ts';
 import type { KnownText } from '../../../crdt/text/deleted-text.ts';
 import type { TextOp } from '../../../crdt/text/messages.ts';
 import { knows, type Clock } from '../../../replica/log/concurrent-batches.ts';
-import { isBlank, textOf } from '../markup/roles.ts';
+import { isBlank, textOf, type Roles } from '../markup/roles.ts';
 
 /** What one batch did to one text. */
 export interface Edit {
@@ -64,6 +64,23 @@ export const shownOf = <One extends Char>(chars: readonly One[]): One[] =>
   chars.filter(({ isShown }) => isShown);
 export { isBlank, textOf };
 
+/** The next index from `at` that the version shows and that `isEnd`, or the one just outside `chars`. */
+export function walk(
+  chars: readonly Char[],
+  version: Version,
+  at: number,
+  step: 1 | -1,
+  isEnd: (char: Char, last?: Char) => boolean = () => true,
+): number {
+  let last: Char | undefined;
+  for (let char = chars[(at += step)]; char; char = chars[(at += step)]) {
+    if (!isIn(version, char)) continue;
+    if (isEnd(char, last)) break;
+    last = char;
+  }
+  return at;
+}
+
 /** Joins the halves of surrogate pairs. */
 export const charactersOf = (chars: readonly Char[]): KnownText[] =>
   [...textOf(chars).matchAll(/[^]/gu)].flatMap(({ index, 0: text }) =>
@@ -76,15 +93,25 @@ export const editsOf = (chars: readonly Char[]): Edit[] =>
     (a, b) => a.order - b.order,
   );
 
+export const personalEditsOf = (chars: readonly Char[]): Edit[] =>
+  editsOf(chars).filter(edit => !edit.isAutomatic);
+
 export interface Part {
   /** The separator before it. */
   readonly lead: Char | undefined;
   readonly chars: Char[];
 }
 
-/** Splits a table's row at the pipes that are not escaped, also at deleted ones. */
+/** Splits at the line breaks that show. */
+export const linesIn = (chars: readonly Char[]): Part[] =>
+  split(chars, ({ text, isShown }) => isShown && text === '\n');
+
+/** The pipes that are not escaped, also deleted ones. */
+export const pipesAmong = (row: readonly Char[]): Set<Char> =>
+  new Set(row.filter(({ text }, at) => text === '|' && row[at - 1]?.text !== '\\'));
+
 export function splitCells(row: readonly Char[]): Part[] {
-  const pipes = new Set(row.filter(({ text }, at) => text === '|' && row[at - 1]?.text !== '\\'));
+  const pipes = pipesAmong(row);
   return split(row, char => pipes.has(char));
 }
 
@@ -138,6 +165,10 @@ export class Repair {
   delete(chars: readonly Char[]): void {
     for (const char of shownOf(chars)) this.deleted.add(char.at);
   }
+  /** Of what several devices wrote at once, each making the same repair, the first stays. */
+  deleteCopies(chars: readonly Char[]): void {
+    this.delete(chars.filter(({ insertedBy }) => areConcurrent(insertedBy, chars[0]?.insertedBy)));
+  }
   insert(at: number, text: string): void {
     if (text !== '') this.inserted.set(at, (this.inserted.get(at) ?? '') + text);
   }
@@ -154,4 +185,12 @@ export class Repair {
     this.delete(matched === text.length ? surplus : chars);
     if (matched < text.length) this.insert(at, text);
   }
+}
+
+/** A weave under repair. `familyOf` is equal for a character and all its copies (lineage.ts). */
+export interface Merged {
+  readonly chars: readonly Char[];
+  readonly roles: Roles;
+  readonly familyOf: (char: Char) => unknown;
+  readonly repair: Repair;
 }

@@ -4,16 +4,12 @@
 import { runsOf, type Roles } from '../markup/roles.ts';
 import { unspacedLetter } from '../short-value.ts';
 import { isRestored } from './replacements.ts';
-import { after, areConcurrent, editsOf, isBlank, isIn, isUndo, shownOf, textOf, viewOf } from './weave.ts';
+import { after, areConcurrent, editsOf, isBlank, isUndo, shownOf, textOf, viewOf, walk } from './weave.ts';
 import type { Char, Edit, Repair } from './weave.ts';
 
 const isWordUnit = (char: Char): boolean => /[\p{L}\p{M}\p{N}]/u.test(char.text);
 const insertionsOf = (chars: readonly Char[]): Edit[] =>
   chars.flatMap(({ insertedBy }) => insertedBy ?? []).sort((a, b) => a.order - b.order);
-
-/** Each device that repairs writes a space. The first stays. */
-const deleteCopies = (spaces: readonly Char[], repair: Repair): void =>
-  repair.delete(spaces.filter(({ insertedBy }) => areConcurrent(insertedBy, spaces[0]?.insertedBy)));
 
 /** `isTaken`: another repair separates or removes this character. */
 export function separateWords(
@@ -31,9 +27,8 @@ export function separateWords(
   );
   /** Whether the passage's author saw no letter beyond this end of it. */
   const endsThere = (end: Char, edit: Edit, step: 1 | -1): boolean => {
-    for (let at = content.indexOf(end) + step, char = content[at]; char; at += step, char = content[at])
-      if (isIn(after(edit), char)) return !isWordUnit(char);
-    return true;
+    const next = content[walk(content, after(edit), content.indexOf(end), step)];
+    return !next || !isWordUnit(next);
   };
   for (const [n, right] of passages.entries()) {
     const left = passages[n - 1] ?? [];
@@ -56,7 +51,7 @@ export function separateWords(
     const knowsBoth = (edit: Edit | undefined): boolean =>
       after(edit)(last.insertedBy ?? a) && after(edit)(b);
     const spaces = shownOf(gap).filter(({ insertedBy }) => after(insertedBy)(a) && after(insertedBy)(b));
-    deleteCopies(spaces, repair);
+    repair.deleteCopies(spaces);
     if (!areWords && !repair.rivals.some(({ id }) => id === first.id)) continue;
     // Whoever deletes the space has joined the words on purpose.
     if (gap.every(({ isShown, deletedBy }) => !isShown && !deletedBy.some(knowsBoth)))
@@ -74,7 +69,7 @@ function separateNumbers(content: readonly Char[], isTaken: (char: Char) => bool
     const first = shown[index + match.length];
     if (!last || !first || [last, first].some(char => isTaken(char) || repair.deleted.has(char.at))) continue;
     const separators = spaces.filter(space => viewOf([last, first], after(space.insertedBy)).length === 2);
-    deleteCopies(separators, repair);
+    repair.deleteCopies(separators);
     if (spaces.length > 0 || repair.inserted.has(first.at)) continue;
     const joint = [...content.slice(indexes.get(last), indexes.get(first)), first];
     const [a, b] = insertionsOf([last, first]).filter(edit => !isUndo(edit));

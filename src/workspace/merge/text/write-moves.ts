@@ -9,16 +9,14 @@
  *
  * This works with character ids, since each step shifts the positions of the others.
  */
-import { knownText, type KnownText } from '../../../crdt/text/deleted-text.ts';
 import { idAt } from '../../../crdt/text/id-range.ts';
 import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
 import { positionOfCharacter } from '../../../space/tables/labels.ts';
 import { lineAt } from '../../../space/tables/syntax.ts';
-import { runsOf } from '../markup/roles.ts';
 import type { MergePage } from '../session.ts';
 import { recordRestores } from '../tables/duplicates.ts';
 import type { Carry, Followed } from './moved-text.ts';
-import type { Char } from './weave.ts';
+import { deleteCharacters, restoredAs } from '../characters.ts';
 
 /** A position in each line that this repair will edit. */
 export const positionsOf = ({ surplus, carries }: Followed): number[] => [
@@ -27,19 +25,8 @@ export const positionsOf = ({ surplus, carries }: Followed): number[] => [
   ...carries.map(({ anchor, side }) => anchor.at + Number(side === 'behind' && anchor.isShown)),
 ];
 
-/** The ranges of those `chars` that are not deleted, the last range first. */
-function rangesOf({ text }: TextTransaction, chars: readonly Char[]): { from: number; to: number }[] {
-  const found = chars
-    .flatMap(({ id }) => positionOfCharacter(text, id) ?? [])
-    .filter(({ isShown }) => isShown);
-  const positions = [...new Set(found.map(({ at }) => at))].sort((a, b) => a - b);
-  return runsOf(positions, (a, b) => a + 1 === b)
-    .map(([from = 0, ...more]) => ({ from, to: from + 1 + more.length }))
-    .reverse();
-}
-
 function targetOf({ text }: TextTransaction, { anchor, side, end }: Carry): number {
-  const id = anchor.isShown ? (text.extras?.restores.current(anchor.id) ?? anchor.id) : anchor.id;
+  const id = anchor.isShown ? restoredAs(text, anchor.id) : anchor.id;
   const { at = 0, isShown = false } = positionOfCharacter(text, id) ?? {};
   if (side === 'before' || side === 'behind') return at + Number(side === 'behind' && isShown);
   const line = lineAt(text.toString(), at);
@@ -55,11 +42,7 @@ function targetOf({ text }: TextTransaction, { anchor, side, end }: Carry): numb
  */
 function carry(edit: TextTransaction, one: Carry): void {
   const { text } = edit;
-  const pieces: KnownText[] = [];
-  for (const { from, to } of rangesOf(edit, one.chars)) {
-    pieces.unshift(...knownText(text.tree, from, to));
-    edit.replace(from, to);
-  }
+  const pieces = deleteCharacters(edit, one.chars);
   let place = text.relativePosition(targetOf(edit, one), -1).id;
   // A restore inserts after a character, and the start of the text has none.
   if (place === null) {
@@ -68,12 +51,12 @@ function carry(edit: TextTransaction, one: Carry): void {
   }
   for (const piece of pieces) {
     edit.restore([{ ...piece, place }]);
-    const last = idAt(piece.id, piece.text.length - 1);
-    place = text.extras?.restores.current(last) ?? last;
+    place = restoredAs(text, idAt(piece.id, piece.text.length - 1));
   }
 }
 
-function deleteEmptyLines(edit: TextTransaction, chars: readonly Char[]): void {
+function deleteEmptyLines(edit: TextTransaction, followed: readonly Followed[]): void {
+  const chars = followed.flatMap(({ emptied }) => emptied);
   const markdown = edit.text.toString();
   const authors = new Map(chars.map(({ id }) => [positionOfCharacter(edit.text, id)?.at ?? 0, id.replicaId]));
   for (const [at, author] of [...authors].sort(([a], [b]) => b - a)) {
@@ -86,19 +69,13 @@ function deleteEmptyLines(edit: TextTransaction, chars: readonly Char[]): void {
 }
 
 export function writeMoves(page: MergePage, followed: readonly Followed[]): void {
+  const surplus = followed.flatMap(one => one.surplus);
   page.transact(edit =>
     edit.untracked(() => {
       // From the end, so that what goes to one position keeps its order.
       for (const one of followed.flatMap(({ carries }) => carries).reverse()) carry(edit, one);
-      for (const { from, to } of rangesOf(
-        edit,
-        followed.flatMap(({ surplus }) => surplus),
-      ))
-        edit.replace(from, to);
-      deleteEmptyLines(
-        edit,
-        followed.flatMap(({ emptied }) => emptied),
-      );
+      deleteCharacters(edit, surplus);
+      deleteEmptyLines(edit, followed);
       recordRestores(edit);
     }),
   );

@@ -82,17 +82,8 @@ export function originalsIn(chars: readonly Char[]): Map<Unit, Char> {
   return originals;
 }
 
-function replay(
-  chars: readonly Char[],
-  { first, last: edit }: Turn,
-  roles: Roles,
-  originals: ReadonlyMap<Unit, Char>,
-  /**
-   * The roles that characters had before typing turned them into text. A word being composed does that until
-   * it is complete.
-   */
-  former: Roles,
-): void {
+function replay(chars: readonly Char[], turn: Turn, roles: Roles, originals: ReadonlyMap<Unit, Char>): void {
+  const { first, last: edit } = turn;
   const knew = after(first);
   const before: Version = other => other !== first && knew(other);
   const seen = viewOf(chars, before);
@@ -110,23 +101,10 @@ function replay(
   const isWritten = added.length > 0 && (!isUndo(edit) || (textOf(added) === '\\ ' && !roles.has(added[0])));
   const wasSound = seen.every(char => roles.get(char)?.type === was.get(char)?.type);
   const isNew = new Set<Unit>(added.filter(char => !originals.has(char)));
-  // Rewriting delimiters can give an old star another meaning.
-  const isDelimiter = (char: Char): boolean =>
-    spanOf(isNew.has(char) ? is.get(char) : roles.get(char)) !== undefined;
-  const rewrote = added.some(isDelimiter) || seen.some(char => isDelimiter(char) && !isIn(version, char));
-  // These characters were markup after all, and an undo must bring them back as markup.
-  for (const char of rewrote ? seen : []) {
-    const role = former.get(char);
-    if (role && !isIn(version, char)) roles.set(char, role);
-  }
-  const isRewritten =
-    rewrote && left.every(char => isDelimiter(char) === (spanOf(is.get(char)) !== undefined));
   for (const role of new Set(is.values())) {
     const { units } = role;
-    const differsIn = (other: Roles): boolean =>
-      [...new Set(units.map(unit => other.get(unit)))].some(one => meaningOf(one) !== meaningOf(role));
-    if (isRewritten && spanOf(role) && differsIn(roles)) assign(roles, role);
-    if (!differsIn(was)) continue;
+    if ([...new Set(units.map(unit => was.get(unit)))].every(one => meaningOf(one) === meaningOf(role)))
+      continue;
     if (wasSound && isWritten && (role.type !== 'prefix' || isOnePrefix(units, roles))) assign(roles, role);
     else {
       // In a damaged line, the parser's verdict counts only for new markup, and for text that this edit made
@@ -143,17 +121,11 @@ function replay(
     (!/[`\\]|~~~/.test(textOf(added)) && !(wasSound && seen.length + added.length === left.length))
   )
     return;
-  for (const char of left) {
-    const role = roles.get(char);
-    if (!role || !wasSound || !was.has(char) || is.has(char)) continue;
-    former.set(char, role);
-    roles.delete(char);
-  }
+  for (const char of left) if (wasSound && was.has(char) && !is.has(char)) roles.delete(char);
 }
 
 export function authoredRoles(chars: readonly Char[]): Roles {
   const roles = readRoles(viewOf(chars, () => false));
-  const former: Roles = new Map();
   const originals = originalsIn(chars);
   const fences = [...textOf(chars).matchAll(/([`~])\1\1(?!\1)/g)].map(({ index }) => index);
   for (const turn of turnsOf(chars)) {
@@ -171,7 +143,7 @@ export function authoredRoles(chars: readonly Char[]): Roles {
     // Whether a line is code depends on all fences above it, and a new fence changes all lines below.
     const fencesAbove = fences.filter(at => at < from && isIn(version, chars[at] as Char));
     const isNearCode = fencesAbove.length % 2 === 1 || fences.some(at => from <= at && at <= to);
-    replay(isNearCode ? chars : chars.slice(from, to + 1), turn, roles, originals, former);
+    replay(isNearCode ? chars : chars.slice(from, to + 1), turn, roles, originals);
   }
   return roles;
 }

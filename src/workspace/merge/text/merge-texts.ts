@@ -4,7 +4,6 @@
  * lines with their deleted characters, and the edits that wrote and deleted each (weave.ts).
  */
 import type { DocumentId } from '../../../base/ids.ts';
-import type { Text } from '../../../crdt/text/text.ts';
 import { heldBatches, windowOf } from '../../../replica/log/concurrent-batches.ts';
 import type { Replica } from '../../../replica/replica.ts';
 import { keyOf } from '../../../base/values.ts';
@@ -62,17 +61,10 @@ function partsOf(chars: readonly Char[], starts: ReadonlySet<number>): { chars: 
  */
 const isIncomplete = (chars: readonly Char[]): boolean => chars.some(({ text }) => text === unreadable);
 
-/** Whether digits of two authors meet at this position. */
-const joinsNumbers = (text: Text, at: number): boolean =>
-  at > 0 &&
-  /^\p{N}{2}/u.test(text.slice(at - 1, at + 1)) &&
-  text.relativePosition(at, -1).id?.replicaId !== text.relativePosition(at, 1).id?.replicaId;
-
 function examine(
   { chars, unmoved, recent }: Weave,
   repair: Repair,
   duplicates: ReadonlySet<string>,
-  text: Text,
   { familyOf }: Lineage,
 ): Replacement[] {
   const roles = authoredRoles(chars);
@@ -90,8 +82,7 @@ function examine(
   );
   // The insertion of a typo or of a copy may be older than the recent edits.
   const idsOf = (test: (char: Char) => boolean) => new Set(unmoved.filter(test).map(({ id }) => id));
-  const typos = idsOf(char => isTypo(char) && (isRestored(char) || !joinsNumbers(text, char.at)));
-  const kinds = { marks, typos, restored: idsOf(isRestored) };
+  const kinds = { marks, typos: idsOf(isTypo), restored: idsOf(isRestored) };
   const found = partsOf(inline, inlineStarts).flatMap(part =>
     replacementsIn(part.chars, kinds, part.isCell, repair),
   );
@@ -152,9 +143,8 @@ function repairText(
     isNoteOf(documentId, one.documentId),
   );
   const duplicates = new Set(owner && duplicateStarts(replica.document(owner.documentId)).map(keyOf));
-  const text = replica.text(documentId);
-  const lineage = new Lineage(text, history);
-  const found = weaves.flatMap(weave => examine(weave, repair, duplicates, text, lineage));
+  const lineage = new Lineage(replica.text(documentId), history);
+  const found = weaves.flatMap(weave => examine(weave, repair, duplicates, lineage));
   for (const { recent } of weaves) if (!isIncomplete(recent)) quoteWholeWords(session, documentId, recent);
   return writeRepair(session, documentId, repair, found, isTypedIn);
 }

@@ -47,8 +47,8 @@ const endsLine = ({ end }: Extent): boolean => end.assoc === 1;
 const currentOf = (instance: Instance): Instance => bestOf(instance.family) ?? instance;
 
 const rootOf = (instance: Instance): Instance => instance.family.find(({ source }) => !source) ?? instance;
-const undoneBy = ({ deletedBy }: Instance, undo: Edit): Edit | undefined =>
-  deletedBy.find(({ replicaId }) => replicaId === undo.replicaId) ?? deletedBy[0];
+const deletionBy = ({ deletedBy }: Instance, author: Edit): Edit | undefined =>
+  deletedBy.find(({ replicaId }) => replicaId === author.replicaId) ?? deletedBy[0];
 
 class Follower {
   readonly #text: Text;
@@ -110,7 +110,7 @@ class Follower {
         source !== undefined && char.rank === 0 && insertedBy?.isAutomatic === false && !line.has(source);
       if (!own.has(char) && (isBack || isNeighbour || this.#claimed.has(char))) continue;
       // An undo reverts an edit, and so belongs where that was made.
-      const edit = source && insertedBy && isUndo(insertedBy) ? undoneBy(source, insertedBy) : insertedBy;
+      const edit = source && insertedBy && isUndo(insertedBy) ? deletionBy(source, insertedBy) : insertedBy;
       const last = chars.findLast(({ isShown }) => isShown);
       const isTypedOn = last?.at === char.at - 1 && last.id.replicaId === id.replicaId && !own.has(last);
       if (own.has(char) || edit === undefined || sawLine(edit) || (isTypedOn && !source)) chars.push(char);
@@ -173,15 +173,9 @@ class Follower {
     // What was written into a line that has been deleted since stays where its author saw the line.
     if (![...own].some(char => currentOf(char).isShown)) return undefined;
 
-    const copies = pairs.map(({ copy }) => this.#lineage.of(copy));
     const isOldBreak = ({ family }: Instance): boolean => oldBreaks.some(one => one.family === family);
     const surplus = new Set(chars.filter(char => !isOldBreak(char)).flatMap(surplusOf));
-    // Markup that only the copy has goes with the last of its characters.
-    const added = copies.filter(({ source }) => !source);
-    const isLeft = (char: Instance): boolean => char.isShown && !surplus.has(char);
-    if (copies.some(char => surplus.has(char)) && !copies.some(char => char.source && isLeft(char)))
-      for (const char of shownOf(added)) surplus.add(char);
-    const stranded = new Set(written.filter(char => isLeft(char) && !isOldBreak(char)));
+    const stranded = new Set(written.filter(char => !surplus.has(char) && !isOldBreak(char)));
     const carries = this.#carriesOf(chars, own, stranded, to);
     // An undo has brought the line's break back, with a copy of the line that now goes.
     if (written.some(char => surplus.has(char)))

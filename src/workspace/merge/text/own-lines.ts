@@ -69,15 +69,10 @@ function startsOfGluedLines(chars: readonly Char[], roles: Roles): Set<Char> {
             .find(char => isWord(char) || char.text === '\n')
             ?.text.trim(),
         );
-      const beganLine = ({ insertedBy }: Char): boolean =>
-        areConcurrent(insertedBy, between[0]?.insertedBy) &&
-        !viewOf(sides[0] ?? [], after(insertedBy)).some(isWord);
       // People type on before the repair, so what counts is how each side began.
       const beganApart = (side: readonly Char[]): boolean =>
         shownOf(side).some(
-          char =>
-            isWord(char) &&
-            (!char.insertedBy || viewOf(breaks, after(char.insertedBy)).length > 0 || beganLine(char)),
+          char => isWord(char) && (!char.insertedBy || viewOf(breaks, after(char.insertedBy)).length > 0),
         );
       const start = line.find(char => char.isShown && char.at >= last.at);
       if (start && sides.every(beganApart) && !breaks.some(({ deletedBy }) => deletedBy.some(hasJoined)))

@@ -300,6 +300,83 @@ test.for<readonly [string, Keys, Keys, RegExp]>([
     expect(await merged([...by(one, first), ...by(1 - one, second)], agenda)).toMatch(result);
 });
 
+const join: Keys = [['Rope‸\n- [ ] ‸Oars', ' ']];
+
+test.for<readonly [string, Keys, string]>([
+  ['words that are added to the first line', [['‸Rope', 'Long ']], 'Long Rope Oars for 120'],
+  ['words at the end of the second line', edits.typing[0], 'Rope Oars for 120 euros'],
+  ['a correction in the first line', [['R‸op‸e', 'ak']], 'Rake Oars for 120'],
+  ['a correction in the second line', edits.correcting[0], 'Rope Oars for 150'],
+  ['a deletion in the second line', [['Oars‸ for‸', '{Backspace}']], 'Rope Oars 120'],
+  ['a style in each line', [['‸Rope‸', '{Mod-i}'], ...edits.styling[0]], '_Rope_ **Oars for** 120'],
+  ['a tick of the first line', [['Rope‸', '{Mod-Enter}']], '[x] Rope Oars for 120'],
+])('[MERGE9] a join gives one line, with %s', { tags: 'rest' }, async ([, keys, line]) => {
+  for (const one of [0, 1])
+    expect(await merged([...by(one, join), ...by(1 - one, keys)])).toBe(`- Nets\n- ${line}\n- Tent`);
+});
+
+test(
+  '[MERGE9] two people’s equal join gives one line, with the space that each typed',
+  { tags: 'rest' },
+  async () => {
+    expect(await merged([...by(0, join), ...by(1, join)])).toBe('- Nets\n- Rope  Oars for 120\n- Tent');
+    const byKey: Keys = [['one ‸', '{Delete}']];
+    expect(await merged([...by(0, byKey), ...by(1, byKey)], '- one \n- two')).toBe('- one two');
+  },
+);
+
+test(
+  '[MERGE9] words that are added at the end of the first line stay before the second',
+  { tags: 'rest' },
+  async () => {
+    for (const one of [0, 1])
+      expect(await merged([...by(one, join), [1 - one, 'Rope‸', ' too']])).toMatch(
+        /^- Nets\n- Rope +too(?: |\n- )Oars for 120\n- Tent$/,
+      );
+  },
+);
+
+test.for(['- [x] ', '1. ', '## ', '> ', '  - '])(
+  '[MERGE10] undoing a join gives the line its marks "%s" back, with what was typed in it',
+  { tags: 'rest' },
+  async marks => {
+    for (const one of [0, 1]) {
+      const joined: Turn = [one, `Rope‸\n${marks}‸Oars`, ' '];
+      const typed: Turn = [1 - one, 'Oars‸', ' too'];
+      for (const turns of [
+        [joined, typed, undoBy(one)],
+        [joined, typed, 'meet', undoBy(one)],
+        [joined, 'meet', typed, 'meet', undoBy(one)],
+      ] as const)
+        expect(await merged(turns, `- Rope\n${marks}Oars`)).toBe(`- Rope\n${marks}Oars too`);
+    }
+  },
+);
+
+test(
+  '[MERGE8] what is typed in place of a cut line stays there after its paste',
+  { tags: 'rest' },
+  async () => {
+    const turns: Turn[] = [
+      [0, '‸one two‸', '{cut}new'],
+      [0, 'last‸', '\n{paste}'],
+      [1, 'first‸', ' line'],
+    ];
+    expect(await merged(turns, 'first\n\none two\n\nlast')).toBe('first line\n\nnew\n\nlast\none two');
+  },
+);
+
+test(
+  '[MERGE7] words stay on a moved line at whose end someone else begins another',
+  { tags: 'rest' },
+  async () => {
+    for (const one of [1, 2])
+      expect(await merged([up, [one, '120‸', ' euros'], [3 - one, '120‸', '\nMap']])).toBe(
+        '- Nets\n- Oars for 120 euros\n- Map\n- Rope\n- Tent',
+      );
+  },
+);
+
 test('[MERGE1] repairs end when an indentation and an undone move meet', { tags: 'rest' }, async () => {
   const turns: Turn[] = [
     [0, 'Rope‸', '{Tab}'],

@@ -164,7 +164,9 @@ class Follower {
         .flatMap(({ source }) => (source ? this.#lineage.of(source) : []))
         .filter(char => isMovedBy(char, edit)),
     );
-    const chars = this.#writtenIn(from, own, [edit]);
+    // A line leaves when it is cut, which may be long before the paste that records its move.
+    const cuts = new Set([...own].flatMap(char => deletionBy(char, edit) ?? []));
+    const chars = this.#writtenIn(from, own, [edit, ...cuts]);
     const oldBreaks = this.#breaksOf(from);
     const written = shownOf(chars).filter(char => !own.has(char));
     const isContested = editsOf(chars).some(other => areConcurrent(other, edit));

@@ -74,6 +74,9 @@ function intentOfKey(key: string, look: Snapshot): Intent {
     const copies = moved + versionsIn(look, moved);
     return { copies, signs: signsShown(look, copies) };
   }
+  // It picks the only page from the list that the brackets have opened, and so writes its title.
+  if (key === 'Enter' && selected(look) === '' && lineBefore(look).endsWith('[['))
+    return { signs: 'Untitled' };
   if (selected(look) !== '' || !/Backspace|Delete/.test(key)) return { deletes: selected(look) };
   if (key.includes('Mod-')) return { deletes: lines };
   const nearest = key.endsWith('Delete')

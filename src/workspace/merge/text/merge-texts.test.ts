@@ -278,6 +278,8 @@ const onceBroken: readonly Case[] = [
   [prose, deleteLine('Paint'), retype('Paint', '150')],
   [prose, deleteLine('Paint'), correct('Paint', 'Pain5')],
   [prose, deleteLine('120'), correct('120', '125')],
+  [prose, deleteLine('Order'), style('Order', 'checklist')],
+  [prose, style('Order', 'heading'), style('Order', 'quote')],
   [prose, retype('Order', '150'), style('Order', 'numbered')],
   [table, correct('b200', 'b208'), inTable('a200', 'delete row', tables.deleteRow)],
   [table, correct('b200', 'b250'), inTable('b100', 'delete column', tables.deleteColumn)],

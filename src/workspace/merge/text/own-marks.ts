@@ -8,7 +8,7 @@ import { marksOf, prefixOf } from '../../text/line-marks.ts';
 import { isRow } from '../markup/layout.ts';
 import { removeObstacles } from '../markup/restore-blocks.ts';
 import { assign, isBlank, linesOf, textOf, unitsOf, type Unit } from '../markup/roles.ts';
-import { after, isIn, isUndo, personalEditsOf, viewOf, walk } from './weave.ts';
+import { after, areConcurrent, isIn, isUndo, personalEditsOf, viewOf, walk } from './weave.ts';
 import type { Char, Edit, Merged, Version } from './weave.ts';
 
 /** A line on someone's screen. */
@@ -30,6 +30,7 @@ function kindOf(prefix: string): string {
 const latestOf = (edits: readonly Edit[]): Edit[] =>
   edits.filter((edit, n) => !edits.slice(n + 1).some(other => after(other)(edit)));
 
+const isBreak = ({ text }: Unit): boolean => text === '\n';
 const isChar = (unit: Unit | undefined): unit is Char => unit !== undefined && 'id' in unit;
 
 /** `restored`: the merged lines after `restoreMarkup`. Returns them with their own marks. */
@@ -53,7 +54,7 @@ export function withOwnMarks(restored: readonly Unit[], { chars, roles, familyOf
   /** The text before the index `at` as a version has it: its own line up to there, and then each line above. */
   function* linesAbove(at: number, version: Version): Generator<Char[], undefined> {
     for (let end = at, start; end >= 0; end = start) {
-      start = walk(chars, version, end, -1, ({ text }) => text === '\n');
+      start = walk(chars, version, end, -1, isBreak);
       yield viewOf(chars.slice(start + 1, end), version);
     }
   }
@@ -73,10 +74,18 @@ export function withOwnMarks(restored: readonly Unit[], { chars, roles, familyOf
     return { marks: marksIn(lead), isInItem: marksIn(lead) === '' && isBelowItem(above) };
   };
 
+  /** A mark that was given to a line which someone else deleted meanwhile. */
+  const isOrphan = (unit: Unit): boolean => {
+    if (!isChar(unit) || !isPrefix(unit)) return false;
+    const end = chars[walk(chars, after(unit.insertedBy), chars.indexOf(unit), 1, isBreak)];
+    return end?.deletedBy.some(edit => areConcurrent(edit, unit.insertedBy)) === true;
+  };
+
   const lines = linesOf(restored);
   for (const [n, line] of lines.entries()) {
     const own = line.filter(isWord);
     const [first] = own;
+    if (!first) lines[n] = line.filter(unit => !isOrphan(unit));
     // What a repair wrote is no word.
     if (!first || (first.insertedBy?.isAutomatic && !isUndo(first.insertedBy)) || isRow(textOf(line)))
       continue;
@@ -105,7 +114,12 @@ export function withOwnMarks(restored: readonly Unit[], { chars, roles, familyOf
     const kinds = (chosen.length > 0 || !base ? chosen : [base.marks]).map(kindOf);
     if (kinds.length === 0) continue;
     if (!kinds.includes(kindOf(marksIn(line)))) {
-      const marks = (changes.findLast(one => kinds.includes(kindOf(one.marks))) ?? base)?.marks ?? '';
+      const fitting = changes.filter(one => kinds.includes(kindOf(one.marks)));
+      const latest = latestOf(fitting.map(({ edit }) => edit));
+      // Devices receive concurrent choices in different orders, and must all pick the same.
+      const [marks = base?.marks ?? ''] = fitting
+        .flatMap(one => (latest.includes(one.edit) ? one.marks : []))
+        .sort();
       const prefix = assign(roles, { type: 'prefix', units: unitsOf(marks), isInert: false });
       lines[n] = [...prefix, ...line.filter(unit => !isPrefix(unit))];
     }

@@ -4,7 +4,8 @@
  */
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
-import { openConflicts, resolveConflict } from '../../workspace/merge/conflicts.ts';
+import { openConflicts } from '../../space/pages/conflicts.ts';
+import { resolveConflict } from '../../workspace/merge/conflicts.ts';
 import type { DocumentsSession } from '../session/space-session.ts';
 import { takeBack } from '../../workspace/merge/tables/undo.ts';
 

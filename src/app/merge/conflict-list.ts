@@ -8,7 +8,7 @@ import { tableOrders } from '../../space/tables/order.ts';
 import { nameOf } from '../../ui/names.ts';
 import { nameOfDevice } from '../people/device-name.ts';
 import type { ContentSession } from '../session/space-session.ts';
-import type { Conflict, ConflictVersion } from '../../workspace/merge/conflicts.ts';
+import type { Conflict, ConflictVersion } from '../../space/pages/conflicts.ts';
 import { versionInPlace } from './formatted.ts';
 import { strings as acts } from './act-strings.ts';
 import { conflictStrings } from './conflict-strings.ts';

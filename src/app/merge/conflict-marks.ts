@@ -5,13 +5,18 @@
 import { StateEffect, StateField, type EditorState, type Range } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
 import { shownRange } from '../../space/codemirror/held-changes.ts';
-import { isDrawable, deletedVersion, versionsBehind } from '../../space/pages/conflicts.ts';
+import {
+  isDrawable,
+  deletedVersion,
+  versionsBehind,
+  versionTexts,
+  type Conflict,
+} from '../../space/pages/conflicts.ts';
 import { cellMarks, type CellMark } from '../editor/preview/cell-marks.ts';
 import { cellAt } from '../editor/preview/tables.ts';
 import { touchedRanges } from '../editor/preview/touch.ts';
 import { replaceText } from '../editor/replacements.ts';
 import { drawnVersions } from '../editor/shown.ts';
-import { versionTexts, type Conflict } from '../../workspace/merge/conflicts.ts';
 import { inlineOf } from './formatted.ts';
 import { conflictStrings } from './conflict-strings.ts';
 

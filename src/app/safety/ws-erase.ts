@@ -30,7 +30,7 @@ export class WsErase extends LitElement {
     const { isFounder, admins = [] } = access.state;
     if (!isFounder && !admins.includes(session.deviceId)) return strings.refused['not-admin'];
     const [{ openConflicts, versionTexts }, { entriesFor }] = await Promise.all([
-      import('../../workspace/merge/conflicts.ts'),
+      import('../../space/pages/conflicts.ts'),
       import('../merge/own-entries.ts'),
     ]);
     const unsettled = [

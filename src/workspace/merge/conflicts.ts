@@ -4,14 +4,7 @@
  */
 import type { DeviceId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import { keyOf } from '../../base/values.ts';
-import {
-  conflictType,
-  openConflicts,
-  storedConflicts,
-  versionTexts,
-  type Conflict,
-  type ConflictVersion,
-} from '../../space/pages/conflicts.ts';
+import { conflictType, openConflicts, storedConflicts } from '../../space/pages/conflicts.ts';
 import { closeEntry } from '../model/review.ts';
 import { deleteCharacters, restoredAs } from './characters.ts';
 import type { MergeSession } from './session.ts';
@@ -19,8 +12,6 @@ import { recordRestores } from './tables/duplicates.ts';
 import { tidyPage } from './tables/tidying.ts';
 import type { Replacement } from './text/replacements.ts';
 import { charactersOf } from './text/weave.ts';
-
-export { openConflicts, versionTexts, type Conflict, type ConflictVersion };
 
 type Session = Pick<MergeSession, 'catalogue' | 'pageOf'>;
 

@@ -12,7 +12,8 @@ import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { positionOfCharacter } from '../../space/tables/labels.ts';
 import type { MergeSession } from './session.ts';
 import { recordRestores } from './tables/duplicates.ts';
-import { openConflicts, resolveConflict, type Conflict } from './conflicts.ts';
+import { openConflicts, type Conflict } from '../../space/pages/conflicts.ts';
+import { resolveConflict } from './conflicts.ts';
 import { pointToRivals } from './rivals.ts';
 import { deleteCharacters, includes, isShown, restoredAs } from './characters.ts';
 

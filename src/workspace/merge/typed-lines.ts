@@ -57,11 +57,8 @@ export class TypedLines {
     const starts = new Set<number>();
     for (const batch of this.#batchesSince(this.#growth[0]?.from)) {
       for (const op of textOpsIn(batch, replica).get(documentId) ?? []) {
-        if (op.type !== 'insert' && op.type !== 'delete') continue;
-        const position = positionOfCharacter(
-          text,
-          op.type === 'delete' ? op.target : idAt(op.id, op.text.length - 1),
-        );
+        const id = op.type === 'insert' ? idAt(op.id, op.text.length - 1) : op.type === 'delete' && op.target;
+        const position = id && positionOfCharacter(text, id);
         if (position) starts.add(lineAt(markdown, position.at).from);
       }
     }

@@ -6,7 +6,7 @@ import { page as pageId } from '../../../replica/line.testing.ts';
 import type { PageSession } from '../../../app/session/document-session.ts';
 import { Mesh } from '../../../app/testing/random-user/mesh.ts';
 import { deviceOn } from '../../../app/testing/two-devices.ts';
-import { openConflicts } from '../conflicts.ts';
+import { openConflicts } from '../../../space/pages/conflicts.ts';
 
 /** Among three, Ana is 200 ms from Bo and 300 ms from Cleo. Those two are 400 ms apart. */
 async function connectedDevices(count: number, start: string) {

@@ -24,7 +24,8 @@ import type { PageSession } from '../../../app/session/document-session.ts';
 import { joinDisplaced } from '../tables/displaced-text.ts';
 import { revertEdit } from '../tables/undo.ts';
 import { twoDevices } from '../../../app/testing/two-devices.ts';
-import { openConflicts, resolveConflict } from '../conflicts.ts';
+import { openConflicts } from '../../../space/pages/conflicts.ts';
+import { resolveConflict } from '../conflicts.ts';
 import { enter } from '../../../app/editor/block-keys.ts';
 
 interface Action {

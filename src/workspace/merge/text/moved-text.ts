@@ -267,11 +267,8 @@ function wordsFirst(text: Text, carry: Carry): Carry[] {
   const words = runs.find(
     ([char]) => !isBreak(text, char) && areConcurrent(char?.insertedBy, first?.insertedBy),
   );
-  const parts =
-    words && isBreak(text, first)
-      ? [words, carry.chars.filter(char => !words.includes(char))]
-      : [carry.chars];
-  return parts.flatMap(chars => (chars.length === 0 ? [] : { ...carry, chars }));
+  if (!words || !isBreak(text, first)) return first ? [carry] : [];
+  return [words, carry.chars.filter(char => !words.includes(char))].map(chars => ({ ...carry, chars }));
 }
 
 /** `edits`: the recent history of the text. */

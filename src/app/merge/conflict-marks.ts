@@ -56,12 +56,13 @@ class Versions extends WidgetType {
 
 /**
  * Whether a button can replace the text: no syntax reaches beyond the text, and the button shows the same.
+ * The preview hides an escape, and would hide a button that begins with it too.
  */
 const isReplaceable = (state: EditorState, { from, to, isSplice, versions }: Mark): boolean =>
   isSplice ||
   (to - from <= unitsMax &&
     state.sliceDoc(from, to) === versions[0]?.text &&
-    !/[*_~`[\]]/.test(versions[0].text));
+    !/^\\|[*_~`[\]]/.test(versions[0].text));
 
 function decorationsOf(state: EditorState, mark: Mark): Range<Decoration>[] {
   const { from, to, isSplice } = mark;

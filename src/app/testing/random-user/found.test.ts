@@ -517,3 +517,17 @@ test.for([0, 1])(
     );
   },
 );
+
+test(
+  'competing versions show in the editor when the stored one begins with an escape',
+  { tags: 'rest' },
+  async () => {
+    const source = await merged('Top\n\nab 120 cd', [
+      [0, '‸120‸', '\\1'],
+      [1, '‸120‸', '\\2'],
+    ]);
+    expect(source).toMatch(/ab \\\\[12] cd/);
+    const { editor } = await driver.devices[2]!.views();
+    expect(textsOn(editor)[1]).toMatch(/^ab \\[12] ?\/ \\[12] cd$/);
+  },
+);

@@ -59,6 +59,9 @@ const versionsIn = ({ conflicts }: Snapshot, text: string): string =>
     .map(versions => ` ${versions.join(' / ')}`)
     .join('');
 
+/** Picking the only page from the list that `[[` opens writes its title. */
+const pickedPage = { signs: 'Untitled' } satisfies Intent;
+
 /** A key that is not named here may replace the selection, and delete nothing else. */
 function intentOfKey(key: string, look: Snapshot): Intent {
   const { source, from, to, cell } = look;
@@ -74,9 +77,7 @@ function intentOfKey(key: string, look: Snapshot): Intent {
     const copies = moved + versionsIn(look, moved);
     return { copies, signs: signsShown(look, copies) };
   }
-  // It picks the only page from the list that the brackets have opened, and so writes its title.
-  if (key === 'Enter' && selected(look) === '' && lineBefore(look).endsWith('[['))
-    return { signs: 'Untitled' };
+  if (key === 'Enter' && selected(look) === '' && lineBefore(look).endsWith('[[')) return pickedPage;
   if (selected(look) !== '' || !/Backspace|Delete/.test(key)) return { deletes: selected(look) };
   if (key.includes('Mod-')) return { deletes: lines };
   const nearest = key.endsWith('Delete')
@@ -90,6 +91,7 @@ function intentOfControl(actionId: string, look: Snapshot): Intent {
   const { tables, cell } = look;
   // It types the brackets that open the list of pages, and they stay if nobody picks one.
   if (actionId === 'pageLink') return { signs: '[[', deletes: selected(look) };
+  if (actionId === 'Untitled') return pickedPage;
   const rows = (cell && tables[cell.table]) ?? [];
   if (actionId === 'deleteTable') return { deletes: rows.join() };
   if (actionId === 'deleteRow') return { deletes: rows[cell?.row ?? 0]?.join() ?? '' };

@@ -116,12 +116,13 @@ function replay(chars: readonly Char[], turn: Turn, roles: Roles, originals: Rea
     }
   }
   // Typing can turn markup into text on purpose, with a backtick or a backslash.
-  if (
-    !isWritten ||
-    (!/[`\\]|~~~/.test(textOf(added)) && !(wasSound && seen.length + added.length === left.length))
-  )
-    return;
-  for (const char of left) if (wasSound && was.has(char) && !is.has(char)) roles.delete(char);
+  const isOnPurpose = /[`\\]|~~~/.test(textOf(added));
+  if (!isWritten || !wasSound || !(isOnPurpose || seen.length + added.length === left.length)) return;
+  // A word being composed does so only until its author's editor rewrites the delimiters.
+  const isRewrite = ({ replicaId, ops }: Edit): boolean =>
+    !isOnPurpose && replicaId === edit.replicaId && ops.some(({ type }) => type === 'insert');
+  for (const char of left)
+    if (was.has(char) && !is.has(char) && !char.deletedBy.some(isRewrite)) roles.delete(char);
 }
 
 export function authoredRoles(chars: readonly Char[]): Roles {

@@ -137,9 +137,11 @@ export function completeEdit(
   const read = readRoles(after);
   const isIntact = after.every(unit => {
     const role = roles.get(unit);
+    // Old text that has come to the start of a line must not vanish as a link's definition.
+    if (!role) return origin === 'typed' || inserted.has(unit) || read.get(unit)?.type !== 'definition';
     const span = spanOf(role);
     const ends = span ? [...span.open, ...span.close.slice(0, 2)] : [];
-    return !role || (role.type === read.get(unit)?.type && !ends.some(one => deleted.has(one)));
+    return role.type === read.get(unit)?.type && !ends.some(one => deleted.has(one));
   });
   const splitsLine =
     textOf([...inserted]).includes('\n') && spansAround(roles, slice(before, extent.from - 1, extent.to + 1));

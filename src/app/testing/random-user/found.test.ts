@@ -531,3 +531,14 @@ test(
     expect(textsOn(editor)[1]).toMatch(/^ab \\[12] ?\/ \\[12] cd$/);
   },
 );
+
+test(
+  'text that a paste puts at the start of a line does not become a definition',
+  { tags: 'rest' },
+  async () => {
+    driver = await openInPage(2, 'ab [c]: d');
+    await act(driver.devices[0]!, 'ab ‸', '');
+    await driver.devices[0]!.paste('x\n\n', 'plain');
+    expect(await takeTurns(driver, [])).toMatch(/^ab x\n+\\\[c\]: d$/);
+  },
+);

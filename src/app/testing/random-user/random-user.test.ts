@@ -37,8 +37,19 @@ async function expectSeeds(seeds: readonly number[]): Promise<void> {
 
 /** The seeds that are known to end with a fault, each with that fault. No other seed may, and these must. */
 const knownFaults = new Map([
-  [165, 'order: т was before ш'],
-  [174, 'syntax: # хцчUntled'],
+  // A line break between two people's concurrent words at a line's end takes the later words back (MERGE7).
+  [440, 'order: я was before н'],
+  // A backslash that a repair wrote is offered as a competing version.
+  [627, 'syntax: στ υφс416 / \\[ц]: ч; views: export has "στυφс416/[ц]:ч" for "στυφс416/\\[ц]:ч"'],
+  // Only the editor shows the marks of an empty heading in an item.
+  [738, 'views: editor has "###" for "231"'],
+  // Text is written where a line has moved away, and follows that line.
+  [1170, 'order: φ was before т'],
+  [1988, 'order: ς was before ь'],
+  // People cut a mention or their own brackets in two, and the model takes the rest for markup.
+  [441, 'syntax: @everyone ryone αβ'],
+  [1048, 'syntax: δ εζ['],
+  [1776, 'syntax: [ ст'],
 ]);
 
 async function expectOnlyKnownFaults(seeds: readonly number[]): Promise<void> {
@@ -48,7 +59,7 @@ async function expectOnlyKnownFaults(seeds: readonly number[]): Promise<void> {
       const { faults } = await runStory(openInPage, story);
       if (faults.length > 0) found.push([seed, faults.join('; ')]);
     }
-  expect(found).toEqual([...knownFaults].filter(([seed]) => seeds.includes(seed)));
+  expect(new Map(found)).toEqual(new Map([...knownFaults].filter(([seed]) => seeds.includes(seed))));
 }
 
 async function expectStory(story: Story): Promise<void> {

@@ -53,7 +53,7 @@ const flagsFor = (sockets: number): string[] => [
   `rooms=${sockets}`,
 ];
 
-/** The servers as people start them. In a clone, ours also holds the thread that compiles TypeScript. */
+/** The servers as people start them. */
 const servers: Readonly<Record<string, (sockets: number) => readonly string[]>> = {
   peerloom: sockets => [join('signaling-server', 'main.ts'), ...flagsFor(sockets)],
   'peerloom, packaged': sockets => [join('dist-node', 'peerloom.js'), ...flagsFor(sockets)],

@@ -141,6 +141,14 @@ test(
   },
 );
 
+test('a shortcut works in the editor, also where its letter has the key of another', async () => {
+  // On a Colemak keyboard, E is where others have K.
+  const key = { key: 'e', code: 'KeyK', ctrlKey: true, bubbles: true, composed: true, cancelable: true };
+  const editor = page.getByRole('textbox', { name: 'Page' });
+  expect(editor.element().dispatchEvent(new KeyboardEvent('keydown', key))).toBe(false);
+  await expect.element(page.getByRole('article')).toMatchTextContent('The ferry leaves at nine.');
+});
+
 test('a command that does not apply here is not listed', { tags: 'rest' }, async () => {
   await command('settings');
   await expect.element(page.getByRole('heading', { name: 'Settings', level: 2 })).toBeVisible();

@@ -6,11 +6,15 @@ import { releasedPath } from './unpack.ts';
 
 const todaysApp = join(import.meta.dirname, '..', '..', 'dist');
 
-/** The server's own code is today's throughout, so its mailboxes refuse the released app. */
+/**
+ * The server's own code is today's throughout, so its mailboxes refuse the released app. It keeps serving that
+ * app's assets, as `--old-assets` does, since an open tab loads chunks whenever it is idle.
+ */
 export async function serveRelease(commit: string, mailboxes?: string) {
   const serve = (distDir: string, port: number) =>
     createSignalingServer({
       distDir,
+      oldAssetsDir: releasedPath(commit, 'app', 'assets'),
       host: 'localhost',
       port,
       ...(mailboxes !== undefined && { openMailboxes: parts => Mailboxes.open(mailboxes, parts) }),

@@ -8,6 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { share } from '../../scripts/commit.mjs';
 import { toHex } from '../base/bytes.ts';
 import type { DocumentId } from '../base/ids.ts';
+import { opKey } from '../crdt/context.ts';
 import type { Document } from '../crdt/document/document.ts';
 import { encodeDocument } from '../crdt/document/state-codec.ts';
 import { Lone } from './lone.testing.ts';
@@ -116,6 +117,30 @@ describe('named values in a forked log', () => {
     expect(document.counter('votes').value).toBe(10);
   });
 
+  test('[SYNC55] a key or value that names a node follows it, and other text that looks like one stays', () => {
+    const [one, other] = copied(document => document.counter('votes').add(1));
+    const lookalike = opKey({ replicaId: one.replica.replicaId, counter: 900 });
+    for (const [lone, name] of [
+      [one, 'one'],
+      [other, 'other'],
+    ] as const)
+      write(lone, document => {
+        const key = opKey(document.tree('nodes').create({ parent: 'root', index: 0 }, { name }));
+        document.map('labels').set(key, name);
+        document.map('chosen').set(name, [key, lookalike]);
+      });
+    settle([one, other]);
+    expectEqual([one, other]);
+    const document = one.replica.document(board);
+    const nodes = document.tree('nodes');
+    expect(nodes.children()).toHaveLength(2);
+    for (const node of nodes.children()) {
+      const name = nodes.get(node, 'name') as string;
+      expect(document.map('labels').get(opKey(node))).toBe(name);
+      expect(document.map('chosen').get(name)).toEqual([opKey(node), lookalike]);
+    }
+  });
+
   test('[SYNC56] both writers continue, each under its own replica id', () => {
     const [one, other] = copied(document => document.list('order').push('stem'));
     write(one, document => document.list('order').push('one'));
@@ -193,6 +218,15 @@ const edits: readonly ((document: Document, n: number, label: string) => void)[]
     if (n % 3 === 0 && letters.length > 0) text.delete(nthSmallest(letters, n), 1);
     else text.insert(Math.min(n, text.length), String.fromCharCode(unique, unique + 1));
   },
+  // Under a node's key, as a card's tags and comments are.
+  (document, _n, label) => {
+    const node = document.tree('named').create({ parent: 'root', index: 0 }, { name: label });
+    document.map('remarks').list(opKey(node)).push('new');
+  },
+  (document, n, label) => withNode(document, n, key => document.map('remarks').list(key).push(label)),
+  (document, n) => withNode(document, n, key => document.orSet('chosen').add(key)),
+  (document, n) => withNode(document, n, key => document.orSet('chosen').remove(key)),
+  (document, n) => withNode(document, n, key => document.map('remarks').delete(key)),
 ];
 
 const nthSmallest = (values: readonly string[], n: number) =>
@@ -202,6 +236,19 @@ function withItem(document: Document, n: number, edit: (at: number, item: string
   const items = document.list('items').toArray().map(String);
   const at = nthSmallest(items, n);
   if (at >= 0) edit(at, items[at] ?? '');
+}
+
+/** The names and keys of the named nodes, by name. */
+function namedNodes(document: Document): (readonly [name: string, key: string])[] {
+  const tree = document.tree('named');
+  const nodes = tree.children().map(id => [tree.get(id, 'name') as string, opKey(id)] as const);
+  return nodes.sort(([a], [b]) => (a < b ? -1 : 1));
+}
+
+function withNode(document: Document, n: number, edit: (key: string) => void): void {
+  const nodes = namedNodes(document);
+  const node = nodes[n % nodes.length];
+  if (node !== undefined) edit(node[1]);
 }
 
 /** Something of each kind. */
@@ -222,6 +269,11 @@ function shown(document: Document): unknown {
     ]),
     items: [...document.list('items').toArray()].map(String).sort(),
     letters: [...document.text('letters').toString()].sort().join(''),
+    named: namedNodes(document).map(([name, key]) => [
+      name,
+      document.orSet('chosen').has(key),
+      document.map('remarks').list(key).toArray().map(String).sort(),
+    ]),
   };
 }
 
@@ -248,7 +300,8 @@ const doing: fc.Arbitrary<Doing> = fc.oneof(
     arbitrary: fc.record({
       type: fc.constant('edit' as const),
       who,
-      what: fc.nat({ max: edits.length - 1 }),
+      // Half of the edits are about named nodes, since it takes several to show a fault.
+      what: fc.oneof(fc.nat({ max: edits.length - 1 }), fc.integer({ min: 18, max: edits.length - 1 })),
       n: fc.nat({ max: 7 }),
     }),
   },

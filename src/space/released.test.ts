@@ -170,7 +170,7 @@ test(
   },
 );
 
-test('a7ae960a: a forked log opens from its checkpoint with both branches', async () => {
+test('a7ae960a: a forked log with a checkpoint of version 5 opens with both branches', async () => {
   await cp(releasedPath('a7ae960a', 'forked'), folderOf('forked'), { recursive: true });
   const space = await open('forked', { link: releasedFragment('a7ae960a', 'forked'), signaling: [] });
   const diary = space.document('diary');

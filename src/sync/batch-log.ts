@@ -177,10 +177,7 @@ export class BatchLog {
    * log without forks.
    */
   forebearsOf(name: ReplicaId): readonly ReplicaId[] {
-    if (this.forked.size === 0) return nobody;
-    const names: ReplicaId[] = [];
-    for (let at = this.#branches.named(name)?.parent; at !== undefined; at = at.parent) names.push(at.name);
-    return names;
+    return this.forked.size === 0 ? nobody : this.#branches.forebearsOf(name);
   }
   /** Whether the branch with this clock name belongs to the log that ends with `tip`. */
   leadsTo(name: ReplicaId, tip: BatchId): boolean {

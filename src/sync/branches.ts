@@ -87,6 +87,12 @@ export class Branches {
   named(name: ReplicaId): Branch | undefined {
     return this.#byName.get(name);
   }
+  /** The names of the branches that this one continues, latest first. */
+  forebearsOf(name: ReplicaId): ReplicaId[] {
+    const names: ReplicaId[] = [];
+    for (let at = this.named(name)?.parent; at !== undefined; at = at.parent) names.push(at.name);
+    return names;
+  }
   stemOf(author: ReplicaId): Branch | undefined {
     return this.#stems.get(author);
   }

@@ -39,6 +39,8 @@ export interface Reading extends Names {
    * forked since.
    */
   lineOf(replicaId: ReplicaId): readonly ReplicaId[];
+  /** As `Context.forebears`. */
+  forebearsOf(name: ReplicaId): readonly ReplicaId[];
 }
 
 /** Where the counters of branches begin and end. */
@@ -119,6 +121,7 @@ export class Pasts {
       ...namesBy(byLog),
       counting: endOf => namesBy(countingBy(endOf)),
       lineOf: replicaId => lineFrom(branches.named(replicaId), past) ?? [replicaId],
+      forebearsOf: name => branches.forebearsOf(name),
     };
   }
 

@@ -16,7 +16,8 @@ import { cardCommentsMap, decodeCardComment, readComments } from '../../workspac
 import type { CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { isLive, nodeOf } from '../../workspace/model/edits.ts';
 import { isNoteOf } from '../../workspace/model/note-ids.ts';
-import { nodeOfNote, noteIdOf } from '../../workspace/model/notes.ts';
+import { noteIdOf } from '../../replica/documents/note-id.ts';
+import { nodeOfNote } from '../../workspace/model/notes.ts';
 import { decodePerson, type Directory } from '../../workspace/model/people.ts';
 import { directoryOf } from '../people/directory.ts';
 import type { DocumentsSession, ContentSession } from '../session/space-session.ts';

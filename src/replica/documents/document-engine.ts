@@ -8,7 +8,7 @@
  * So its first counter is written before its batch, and a section uses none of the log's counters.
  */
 import { Writer, decode, type Decoded } from '../../base/codec.ts';
-import type { ReplicaId } from '../../base/ids.ts';
+import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { batchBodyBytesMax, counterMax } from '../../base/limits.ts';
 import type { Context } from '../../crdt/context.ts';
 import { bytesOf, decodeDocumentBatch } from '../../crdt/document/batch-codec.ts';
@@ -21,6 +21,7 @@ import type { Text } from '../../crdt/text/text.ts';
 import type { Reading } from '../../sync/pasts.ts';
 import { renamedBatch } from './document-renaming.ts';
 import { erasedNameOf, withErasedNames } from './erased-names.ts';
+import { renamedTextId, type KnownDocuments } from './node-renaming.ts';
 import { renamed } from '../log/renaming.ts';
 
 export interface DocumentEngine {
@@ -43,6 +44,8 @@ export interface DocumentEngine {
   renamed(batch: DocumentBatch, document: Document, reading: Reading): DocumentBatch | undefined;
   /** The same for a text's operations. */
   renamedText(ops: readonly TextOp[], reading: Reading): TextOp[] | undefined;
+  /** The same for a text's id. */
+  renamedTextId(textId: DocumentId, documents: KnownDocuments, reading: Reading): DocumentId;
 }
 
 /**
@@ -70,4 +73,5 @@ export const documentEngine: DocumentEngine = {
   loadText: decodeTextState,
   renamed: renamedBatch,
   renamedText: renamed,
+  renamedTextId,
 };

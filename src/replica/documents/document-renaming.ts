@@ -41,6 +41,7 @@ import type { TextOp } from '../../crdt/text/messages.ts';
 import type { Parent, TreeOp } from '../../crdt/tree/messages.ts';
 import type { Names, Reading } from '../../sync/pasts.ts';
 import { idOf, rangesOf, renamed } from '../log/renaming.ts';
+import { withRenamedKeys } from './node-renaming.ts';
 
 /**
  * Undefined if an operation names another one without saying in which branch. `document` has
@@ -59,7 +60,7 @@ export function renamedBatch(
   const entries = each(batch.entries, entry => as.entry(entry));
   if (dependencies === undefined || entries === undefined) return undefined;
   const others = dependencies.filter(({ replicaId }) => replicaId !== batch.replicaId);
-  return { ...batch, dependencies: others, entries };
+  return withRenamedKeys({ ...batch, dependencies: others, entries }, document, names);
 }
 
 class As {

@@ -415,7 +415,8 @@ export class Documents {
       )
         changed(documentId, applied);
     };
-    for (const section of batch.body.sections) {
+    for (const written of batch.body.sections) {
+      const section = reading === undefined ? written : this.renamedSection(written, reading);
       const applied = this.#applySection(section, author, counter, reading);
       counter += section.counters;
       if (applied !== undefined) report(section, applied);
@@ -424,6 +425,12 @@ export class Documents {
           report(section, this.applyCarried(carried));
     }
     if (author === this.#replicaId && this.#pending.length === 0) this.goOnAt(counter);
+  }
+
+  /** A card's note has another id once its card has one. */
+  renamedSection(section: Section, reading: Reading): Section {
+    if (section.kind !== textSection) return section;
+    return { ...section, documentId: this.#engine.renamedTextId(section.documentId, this, reading) };
   }
 
   /** Applies operations from before history was erased. What is here already is skipped. */

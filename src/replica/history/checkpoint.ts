@@ -41,7 +41,8 @@ export const isRecord = ({ body }: Batch): boolean =>
   body.type === 'certificate' ? body.closes !== undefined : body.type !== 'operations';
 
 const versionWithBlocks = 4;
-const versionWithForks = 5;
+/** Version 5 had the same form, with node keys that were not renamed (SYNC55). Its log is replayed instead. */
+const versionWithForks = 8;
 /** A reader's: version 4, after the hash of its floor. */
 const versionWithFloor = 7;
 const blockBatchesMax = 2 ** 16;
@@ -86,9 +87,9 @@ export function encodeCheckpoint(
   const writer = log.floor
     ? new Writer().byte(versionWithFloor).id(log.floor.hash)
     : new Writer().byte(version);
-  if (version >= versionWithForks) writeKeys(writer, extras.packsOfBranches());
+  if (version === versionWithForks) writeKeys(writer, extras.packsOfBranches());
   writeBlocks(writer, index, records);
-  if (version >= versionWithForks) writeForks(writer, log);
+  if (version === versionWithForks) writeForks(writer, log);
   writer.varBytes(encodeSpaceState({ ...state, ids: new Uint8Array() })).varUint(index.logs.length);
   for (const { replicaId, incarnation } of index.logs) writer.id(replicaId).varUint(incarnation);
   index.write(writer);

@@ -113,6 +113,13 @@ export const sheetTree = 'bookables';
 const nodes = (document: Document) => document.tree(sheetTree);
 export const resourceOf = (documentId: DocumentId, key: string): string => `${documentId}/${key}`;
 
+/** By node key: the key under which the Raft group knows that slot, if a fork has renamed it (kept-resources.ts). */
+export const bookedAs = (document: Document) => document.map('bookedAs');
+export function resourceIn(document: Document, documentId: DocumentId, key: string): string {
+  const former = bookedAs(document).get(key);
+  return resourceOf(documentId, typeof former === 'string' ? former : key);
+}
+
 function placesOf(value: Value | undefined): number {
   return typeof value === 'number' && value >= 1 ? Math.min(placesMax, Math.floor(value)) : 1;
 }
@@ -133,9 +140,10 @@ const slotOf = ({ item }: SlotNode): SheetSlot => item?.slot as SheetSlot;
 class SheetView {
   readonly #document: Document;
   readonly #documentId: DocumentId;
-  readonly #slots = new TreeView<NonNullable<SlotNode['item']>>();
+  #slots = new TreeView<NonNullable<SlotNode['item']>>();
   readonly #nodes: Record<'root' | 'trash', readonly SlotNode[]> = { root: [], trash: [] };
   readonly #cursor = new JournalCursor<string>();
+  readonly #bookedAsCursor = new JournalCursor<string>();
   readonly #requests = new Map<string, StoredRequest | undefined>();
 
   constructor(document: Document, documentId: DocumentId) {
@@ -143,7 +151,14 @@ class SheetView {
     this.#documentId = documentId;
   }
 
+  #forgetRenamed(): void {
+    if (!this.#bookedAsCursor.hasChanged(bookedAs(this.#document).crdt)) return;
+    this.#slots = new TreeView();
+    this.#requests.clear();
+  }
+
   nodesIn(top: 'root' | 'trash'): readonly SlotNode[] {
+    this.#forgetRenamed();
     const tree = nodes(this.#document).crdt;
     const read = ({ id, item }: SlotNode) =>
       shared(item, {
@@ -155,6 +170,7 @@ class SheetView {
   }
 
   requests(names: readonly string[]): StoredRequest[] {
+    this.#forgetRenamed();
     const known = this.#requests;
     for (const name of this.#cursor.take(this.#document.map('wishes').crdt) ?? known.keys())
       known.delete(name);
@@ -248,14 +264,14 @@ export function readSlot(document: Document, documentId: DocumentId, id: OpId): 
     ...readSlotValues(name => tree.get(id, name)),
     ...(when && { when }),
     ...(typeof pool === 'string' && {
-      pool: { key: pool, resource: resourceOf(documentId, pool), place: placesOf(place) },
+      pool: { key: pool, resource: resourceIn(document, documentId, pool), place: placesOf(place) },
     }),
     id,
     key,
     title,
     kind,
     places: kind === 'slot' ? 1 : placesOf(tree.get(id, 'places')),
-    resource: resourceOf(documentId, key),
+    resource: resourceIn(document, documentId, key),
   };
 }
 
@@ -301,7 +317,7 @@ function readRequest(document: Document, documentId: DocumentId, name: string): 
   const request = {
     name,
     deviceId,
-    resource: resourceOf(documentId, key),
+    resource: resourceIn(document, documentId, key),
     place,
     who,
     colour,

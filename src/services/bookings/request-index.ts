@@ -6,7 +6,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { JournalCursor } from '../../crdt/journal.ts';
 import type { TreeChange } from '../../crdt/tree/messages.ts';
-import { readRequests, sheetTree, type BookingRequest } from './booking-sheet.ts';
+import { bookedAs, readRequests, sheetTree, type BookingRequest } from './booking-sheet.ts';
 
 /** `reset`: slots or earlier requests have changed in a way that affects others, and `requests` has all. */
 export interface IndexUpdate {
@@ -20,6 +20,7 @@ export class RequestIndex {
   #requests = new Map<string, BookingRequest>();
   #requestsCursor = new JournalCursor<string>();
   readonly #slotsCursor = new JournalCursor<TreeChange>();
+  readonly #bookedAsCursor = new JournalCursor<string>();
 
   constructor(document: Document, documentId: DocumentId) {
     this.document = document;
@@ -38,6 +39,7 @@ export class RequestIndex {
 
   /** Reads what has changed since the last call. */
   update(): IndexUpdate {
+    if (this.#bookedAsCursor.hasChanged(bookedAs(this.document).crdt)) this.reset();
     const haveSlotsChanged = this.#slotsCursor.hasChanged(this.document.tree(sheetTree).crdt);
     const names = this.#requestsCursor.take(this.document.map('wishes').crdt);
     if (names !== undefined) {

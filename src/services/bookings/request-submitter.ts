@@ -8,9 +8,10 @@ import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { RaftGroupClient, WishState } from '../../replica/raft-group/client.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import { hasAnswer, readAnswer, type Answer } from './answers.ts';
-import { readRequests, type BookingRequest } from './booking-sheet.ts';
+import { bookedAs, readRequests, type BookingRequest } from './booking-sheet.ts';
 import { noteConflicts, unnoted } from './conflicts.ts';
 import { DeciderDuty } from './decider-duty.ts';
+import { unrecordedKeys } from './kept-resources.ts';
 import type { Asker, Sheets, Timers } from './submitter-ports.ts';
 import { PlacesAlike } from './places-alike.ts';
 import { noteSeen } from './seen-confirmations.ts';
@@ -70,6 +71,8 @@ export class RequestSubmitter {
     for (const { documentId } of sheets) {
       const submitter = this.#submitterOf(documentId);
       const { values } = submitter;
+      const renamed = client === undefined ? [] : unrecordedKeys(values.document, documentId, client);
+      for (const [key, former] of renamed) values.transact(document => bookedAs(document).set(key, former));
       // Before anything is submitted, so that a later request does not take a freed place from the list (BOOK8).
       if (client !== undefined && view?.decides === true) submitter.moveUp(client, duty);
       if (submitter.update()) this.#alike.read(documentId, values.document);

@@ -20,7 +20,7 @@ import {
   profileOf,
   dismissRequest,
   readSlots,
-  resourceOf,
+  resourceIn,
   wallMsOf,
   markWithdrawn,
   type SheetSlot,
@@ -113,7 +113,18 @@ export function readWaiters(document: Document, documentId: DocumentId): readonl
       const [who, colour] = profileOf(entry.get('who'));
       const [wallMs = 0, hasLeft] = [wallMsOf(entry.get('at')), entry.get('left') === true];
       const after = [entry.get('after') as unknown].flat().filter(id => typeof id === 'string');
-      return [{ name, deviceId, resource: resourceOf(documentId, key), who, colour, wallMs, hasLeft, after }];
+      return [
+        {
+          name,
+          deviceId,
+          resource: resourceIn(document, documentId, key),
+          who,
+          colour,
+          wallMs,
+          hasLeft,
+          after,
+        },
+      ];
     })
     .sort((a, b) => a.wallMs - b.wallMs || (a.name < b.name ? -1 : 1));
 }

@@ -111,12 +111,12 @@ export class Conversion {
       }
     const old =
       digest === undefined && ignoresForks(current, renamed, ends)
-        ? delivered.filter(isOld).flatMap(batch => [...changesIn(batch, merged)])
+        ? delivered.filter(isOld).flatMap(batch => [...changesIn(batch)])
         : renamed;
     // Another tab has moved the disk, and has deleted what these build on.
     const late = batches.filter(batch => isOld(batch) && log.isWaiting(batch.id));
     late.sort((a, b) => compareHybridTime(a.stamp, b.stamp) || a.sequence - b.sequence);
-    for (const batch of late) for (const change of changesIn(batch, merged)) old.push(change);
+    for (const batch of late) for (const change of changesIn(batch)) old.push(change);
     const before = this.#newDocuments();
     const { clashing, side } = clashesWith(current, old);
     yield* applied(before, side);
@@ -183,7 +183,7 @@ export class Conversion {
   *#replay(batches: readonly Batch[], documents: Documents): Generator<void, Change[]> {
     const accepted: Change[] = [];
     for (const batch of batches)
-      for (const change of changesIn(batch, documents, this.log)) {
+      for (const change of changesIn(batch, { log: this.log, documents })) {
         (apply(documents, change) ? accepted : this.#invalid).push(change);
         yield;
       }
@@ -204,9 +204,7 @@ export class Conversion {
     catalogueId: DocumentId,
   ): Generator<void, void> {
     const { merged } = this;
-    const deletions = byDocument(
-      this.deletions.flatMap(body => ownChangesIn(body, this.#context.replicaId, merged)),
-    );
+    const deletions = byDocument(this.deletions.flatMap(body => ownChangesIn(body, this.#context.replicaId)));
     for (const [id, changes] of lacking) {
       const known = current.get(id) ?? [];
       const blanker = new Blanker(

@@ -53,7 +53,7 @@ export async function readDigest(
     rangesOf(key).every(
       ({ replicaId, from, count }) => from > 0 && log.logIndexIn(replicaId, from + count - 1) < size,
     );
-  const boundaries = boundariesIn(await readLog(platform, keys, isWithin), generation, replica);
+  const boundaries = boundariesIn(await readLog(platform, keys, isWithin), generation);
   if (boundaries === undefined) return undefined;
 
   const documents = replica.historyPort.newDocuments();
@@ -78,7 +78,7 @@ export async function readDigest(
       counts.set(batch.pack?.key, (counts.get(batch.pack?.key) ?? 0) + 1);
       stamps.observe(batch.stamp, wallMs);
       if (batch.body.type !== 'operations') records.push(detached(batch));
-      for (const change of changesIn(batch, documents, log)) {
+      for (const change of changesIn(batch, { log, documents })) {
         if (!apply(documents, change)) continue;
         const waiting = unjoined.get(change.carried.documentId) ?? [];
         unjoined.set(change.carried.documentId, waiting);
@@ -97,7 +97,7 @@ export async function readDigest(
   const isDigested = (key: string): boolean =>
     isWithin(key) && counts.get(key) === rangesOf(key).reduce((sum, { count }) => sum + count, 0);
   const rest = await readLog(platform, keys, isDigested);
-  if (boundariesIn(rest, generation, replica)?.size !== boundaries.size) return undefined;
+  if (boundariesIn(rest, generation)?.size !== boundaries.size) return undefined;
   const storedIndex: StoredIndex = {
     size,
     at: logIndex => log.at(logIndex),
@@ -113,10 +113,10 @@ const endOf = (change: Change): string => `${streamOf(change)} ${String(change.e
  * Where the changes of the new generation end. Nothing is joined across these, so a change is either wholly known
  * there, or not at all. Undefined if that generation knows of a fork.
  */
-function boundariesIn({ all }: DiskLog, generation: number, replica: Replica): Set<string> | undefined {
+function boundariesIn({ all }: DiskLog, generation: number): Set<string> | undefined {
   const current = all
     .filter(batch => generationOf(batch) >= generation)
-    .flatMap(batch => [...changesIn(batch, replica)]);
+    .flatMap(batch => [...changesIn(batch)]);
   return current.some(({ carried }) => carried.forebears.length > 0)
     ? undefined
     : new Set(current.map(endOf));

@@ -317,5 +317,5 @@ async function deleteErasedFiles({ platform, spaceId }: SpaceRuntime, documents:
  */
 export function carryLate(port: ErasurePort, batches: readonly Batch[]): void {
   for (const batch of batches)
-    for (const { carried } of changesIn(batch, port.documents)) port.carry(carried, encodeCarried([carried]));
+    for (const { carried } of changesIn(batch)) port.carry(carried, encodeCarried([carried]));
 }

@@ -42,14 +42,13 @@ export function documentChange(from: Carried, batch: DocumentBatch): Change {
 /** Undefined for what every replica refuses. */
 function decodeChange(
   carried: Carried,
-  documents: Pick<Documents, 'document'>,
-  reading?: Reading,
+  fork?: { readonly reading: Reading; readonly documents: Documents },
 ): Change | undefined {
   const { documentId, kind, author, firstCounter, operations, counters } = carried;
   if (kind === textSection) {
     const read = decodeTextOps(operations, author, firstCounter);
     if (!read.ok || countersOf(read.value) !== counters) return undefined;
-    const ops = reading ? documentEngine.renamedText(read.value, reading) : read.value;
+    const ops = fork ? documentEngine.renamedText(read.value, fork.reading) : read.value;
     return ops && textChange(carried, ops);
   }
   // Readers' states only repeat what the operations hold.
@@ -57,22 +56,24 @@ function decodeChange(
   if (kind !== documentSection) return { type: 'unknown', carried, end: Infinity };
   const read = documentEngine.read(operations, author);
   if (!read.ok || counters !== 0) return undefined;
-  const batch = reading
-    ? documentEngine.renamed(read.value, documents.document(documentId), reading)
+  const batch = fork
+    ? documentEngine.renamed(read.value, fork.documents.document(documentId), fork.reading)
     : read.value;
   return batch && documentChange(carried, batch);
 }
 
-/** With `log`, under the names that apply after forks. Each must then be applied to `documents` before the next is read. */
-export function* changesIn(
-  batch: Batch,
-  documents: Pick<Documents, 'document'>,
-  log?: BatchLog,
-): Iterable<Change> {
+/** The documents that a log's batches are applied to, one change after the other. */
+interface Replay {
+  readonly log: BatchLog;
+  readonly documents: Documents;
+}
+
+/** With `replay`, under the names that apply after forks. Each must then be applied before the next is read. */
+export function* changesIn(batch: Batch, replay?: Replay): Iterable<Change> {
   if (batch.body.type !== 'operations') return;
   let { firstCounter } = batch.body;
   for (const section of batch.body.sections) {
-    yield* changesOfSection(batch, section, firstCounter, documents, log);
+    yield* changesOfSection(batch, section, firstCounter, replay);
     firstCounter += section.counters;
   }
 }
@@ -82,29 +83,26 @@ export function changesOfSection(
   batch: Batch,
   section: Section,
   firstCounter: number,
-  documents: Pick<Documents, 'document'>,
-  log?: BatchLog,
+  replay?: Replay,
 ): Change[] {
   if (section.kind === carriedSection)
-    return carriedBy(batch, section, log).flatMap(carried => decodeChange(carried, documents) ?? []);
-  const reading = log?.readingOf(batch);
+    return carriedBy(batch, section, replay?.log).flatMap(carried => decodeChange(carried) ?? []);
+  const reading = replay?.log.readingOf(batch);
+  const fork = replay && reading && { reading, documents: replay.documents };
   const author = reading?.author ?? batch.replicaId;
-  const forebears = log?.forebearsOf(author) ?? [];
-  const change = decodeChange({ ...section, author, forebears, firstCounter }, documents, reading);
+  const forebears = reading?.forebearsOf(author) ?? [];
+  const renamed = fork ? fork.documents.renamedSection(section, fork.reading) : section;
+  const change = decodeChange({ ...renamed, author, forebears, firstCounter }, fork);
   return change === undefined ? [] : [change];
 }
 
 /** The changes of local edits that are in no batch yet. */
-export function ownChangesIn(
-  body: Operations,
-  author: ReplicaId,
-  documents: Pick<Documents, 'document'>,
-): Change[] {
+export function ownChangesIn(body: Operations, author: ReplicaId): Change[] {
   let next = body.firstCounter;
   return body.sections.flatMap(section => {
     const firstCounter = next;
     next += section.counters;
-    return decodeChange({ ...section, author, forebears: [], firstCounter }, documents) ?? [];
+    return decodeChange({ ...section, author, forebears: [], firstCounter }) ?? [];
   });
 }
 

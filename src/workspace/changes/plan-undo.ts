@@ -20,7 +20,7 @@ import { boardTree } from '../model/board.ts';
 import { readMoves } from '../model/card-moves.ts';
 import { removeDocument, restoreDocument } from '../model/catalogue.ts';
 import { nodeOf } from '../model/edits.ts';
-import { noteIdOf } from '../model/notes.ts';
+import { noteIdOf } from '../../replica/documents/note-id.ts';
 import type { PersonRef } from '../model/people.ts';
 import type { EnteredStep } from './entered-answers.ts';
 import { MovedCards } from './moved-cards.ts';

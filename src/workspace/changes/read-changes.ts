@@ -11,7 +11,8 @@ import type { Batch } from '../../sync/batch.ts';
 import { changesIn, type Detail, type SingleChange } from './batch-changes.ts';
 import type { SpaceLayout } from './space-layout.ts';
 import { boardTree } from '../model/board.ts';
-import { noteIdOf, nodeOfNote } from '../model/notes.ts';
+import { noteIdOf } from '../../replica/documents/note-id.ts';
+import { nodeOfNote } from '../model/notes.ts';
 import { nodeOf } from '../model/edits.ts';
 import type { Span } from './unseen-spans.ts';
 

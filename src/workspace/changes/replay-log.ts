@@ -139,7 +139,8 @@ export class LogReplay {
       if (section.isPersonal) this.#noteTextEdit(subject, documentId, 'kept', ++this.#time);
       return;
     }
-    for (const change of changesOfSection(batch, section, firstCounter, this.#scratch, this.#reader.log)) {
+    const replay = { log: this.#reader.log, documents: this.#scratch };
+    for (const change of changesOfSection(batch, section, firstCounter, replay)) {
       if (change.end <= (this.#ends.get(streamOf(change)) ?? 0) || !this.#isAccepted(change)) continue;
       this.#ends.set(streamOf(change), change.end);
       if (change.type === 'text')

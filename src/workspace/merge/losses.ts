@@ -14,7 +14,7 @@ import type { TreeOp } from '../../crdt/tree/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { keyOf } from '../../base/values.ts';
 import { noteIdPrefix } from '../model/note-ids.ts';
-import { noteIdOf } from '../model/notes.ts';
+import { noteIdOf } from '../../replica/documents/note-id.ts';
 import { targetKey, type ReviewEntry, type Target } from '../model/review.ts';
 import { isPartOf } from '../model/is-part-of.ts';
 import {

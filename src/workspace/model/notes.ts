@@ -11,7 +11,6 @@
  *
  * docs/protocols/app-documents.md has the stored form.
  */
-import { toHex, utf8 } from '../../base/bytes.ts';
 import { isId, type DocumentId, type ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -20,7 +19,7 @@ import type { Value } from '../../crdt/value.ts';
 import { NodeIndex } from '../../crdt/views/name-index.ts';
 import { perDocument } from '../../crdt/views/per-document.ts';
 import { changesBetween } from '../../replica/documents/changes-between.ts';
-import { nobleCrypto } from '../../base/crypto.ts';
+import { hashOf, noteIdOf } from '../../replica/documents/note-id.ts';
 import { keyOf, textValue } from '../../base/values.ts';
 import { noteIdPrefix } from './note-ids.ts';
 import { isPartOf } from './is-part-of.ts';
@@ -29,11 +28,6 @@ import { exportedMarkdown } from '../../space/pages/shown-markdown.ts';
 
 /** The stored value of a note, in UTF-16 units. The text may be longer. */
 export const noteLengthMax = 20_000;
-
-const hashOf = (text: string): string => toHex(nobleCrypto.sha256(utf8(text)).subarray(0, 8));
-
-export const noteIdOf = (documentId: DocumentId, node: OpId): DocumentId =>
-  (noteIdPrefix(documentId) + hashOf(keyOf(node))) as DocumentId;
 
 const noteIndexOf = perDocument(() => new NodeIndex((_, node) => [hashOf(keyOf(node))]));
 

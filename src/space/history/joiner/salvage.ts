@@ -89,7 +89,7 @@ const targetsIn = (ops: readonly TextOp[]): OpId[] =>
 
 /** What these batches write, and the documents do not have. */
 function lostIn(replica: Replica, batches: readonly Batch[]): string {
-  const changes = batches.flatMap(batch => [...changesIn(batch, replica)]);
+  const changes = batches.flatMap(batch => [...changesIn(batch)]);
   const reverted = new Set(
     targetsIn(changes.flatMap(change => (change.type === 'text' ? change.ops : []))).map(opKey),
   );
@@ -130,7 +130,7 @@ async function deletedBy(
   const left = new Set(targets.map(opKey));
   let lostText = '';
   const collect = (some: readonly Placed[]): void => {
-    for (const change of some.flatMap(({ batch }) => [...changesIn(batch, replica)]))
+    for (const change of some.flatMap(({ batch }) => [...changesIn(batch)]))
       if (change.type === 'text') lostText += lettersIn(change.ops, id => left.delete(opKey(id)));
   };
   for await (const some of reader.around(targets)) collect(some);

@@ -6,7 +6,7 @@ import type { OpId } from '../context.ts';
 import { contextOf, replicaIdOf } from '../testing/world.testing.ts';
 import type { Value } from '../value.ts';
 import { GSet } from './g-set.ts';
-import type { ORSetOp } from './messages.ts';
+import type { ORSetOp, TwoPhaseSetOp } from './messages.ts';
 import { ORSet } from './or-set.ts';
 import { setLaws } from './sets.model.ts';
 import { decodeORSet, encodeORSet } from './state-codec.ts';
@@ -70,6 +70,27 @@ describe('the 2P-Set', () => {
     expect(other.apply([removed!])).toEqual({ ok: true, changes: [] });
     expect(other.apply([added!])).toEqual({ ok: true, changes: [] });
     expect(other.wasRemoved('a')).toBe(true);
+  });
+
+  test('[ERASE23] additions and removals of a member and of its hash give one state in any order', () => {
+    const erasedNameOf = (value: Value): string => `#${(value as string).replace('#', '')}`;
+    const stateAfter = (ops: readonly TwoPhaseSetOp[]) => {
+      const set = new TwoPhaseSet({ ...contextOf(alice), erasedNameOf });
+      set.apply(ops);
+      return { present: set.values(), removed: set.removed.values() };
+    };
+    const op = fc.record({
+      type: fc.constantFrom('add', 'remove'),
+      id: fc.constant(at(0)),
+      value: fc.constantFrom('a', '#a', 'b', '#b'),
+    });
+    fc.assert(
+      fc.property(fc.array(op), ops => {
+        expect(stateAfter(ops.toReversed())).toEqual(stateAfter(ops));
+        if (ops.some(({ type, value }) => type === 'remove' && value === '#a'))
+          expect(stateAfter(ops).present).not.toContain('a');
+      }),
+    );
   });
 });
 

@@ -20,6 +20,8 @@ export class TwoPhaseSet {
   readonly present: Elements<Element>;
   readonly removed: Elements<Element>;
   readonly #context: Context;
+  /** From the first removal by a hash on: every member, and maybe former ones. */
+  #byErasedName: Map<string, Value> | undefined = undefined;
 
   constructor(context: Context, present = new Elements(), removed = new Elements()) {
     this.#context = context;
@@ -71,22 +73,22 @@ export class TwoPhaseSet {
     const reason = this.refuse(ops);
     if (reason !== undefined) return { ok: false, reason };
     const changes: SetChange[] = [];
-    for (const { type, value: named } of ops) {
-      if (this.wasRemoved(named)) continue;
-      const value = type === 'remove' ? this.#memberNamed(named) : named;
+    for (const { type, value } of ops) {
       const key = valueKey(value);
-      const here = this.present.has(key);
       switch (type) {
         case 'add':
-          if (here) break;
+          if (this.present.has(key) || this.wasRemoved(value)) break;
           this.present.add(key, { value });
+          this.#index(value);
           changes.push({ type: 'added', value });
           break;
         case 'remove':
+          if (this.removed.has(key)) break;
           this.removed.add(key, { value });
-          if (!here) break;
-          this.present.delete(key);
-          changes.push({ type: 'removed', value });
+          for (const member of this.#membersNamed(value)) {
+            this.present.delete(valueKey(member));
+            changes.push({ type: 'removed', value: member });
+          }
           break;
         default:
           assertNever(type);
@@ -95,11 +97,22 @@ export class TwoPhaseSet {
     return { ok: true, changes };
   }
 
-  /** A removal that an erasure has carried over may name a member by its hash. */
-  #memberNamed(name: Value): Value {
-    const { erasedNameOf } = this.#context;
-    if (this.has(name) || erasedNameOf?.(name) !== name) return name;
-    return this.values().find(value => erasedNameOf(value) === name) ?? name;
+  /**
+   * A removal that an erasure has carried over names its member by a hash. The set may have both: the hash from the
+   * same carrier, and the member from a device that had not seen the removal.
+   */
+  #membersNamed(name: Value): Value[] {
+    if (this.#context.erasedNameOf?.(name) !== name) return this.has(name) ? [name] : [];
+    if (this.#byErasedName === undefined) {
+      this.#byErasedName = new Map();
+      for (const value of this.values()) this.#index(value);
+    }
+    const member = this.#byErasedName.get(name);
+    return (member === undefined ? [name] : [name, member]).filter(value => this.has(value));
+  }
+  #index(value: Value): void {
+    const name = this.#byErasedName && this.#context.erasedNameOf?.(value);
+    if (name !== undefined && name !== value) this.#byErasedName?.set(name, value);
   }
 
   #make(type: TwoPhaseSetOp['type'], value: Value): readonly TwoPhaseSetOp[] {

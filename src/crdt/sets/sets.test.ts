@@ -90,6 +90,7 @@ describe('the 2P-Set', () => {
         if (ops.some(({ type, value }) => type === 'remove' && value === '#a'))
           expect(stateAfter(ops).present).not.toContain('a');
       }),
+      { numRuns: 300 },
     );
   });
 });

@@ -30,8 +30,11 @@ export interface DocumentEngine {
   write(batch: DocumentBatch): Uint8Array;
   /** Reads any bytes: a transaction of `author`, or the reason why they are none. */
   read(bytes: Uint8Array, author: ReplicaId): Decoded<DocumentBatch>;
-  /** Also where an erasure has replaced keys that it uses. */
-  apply(document: Document, batch: DocumentBatch): ReturnType<Document['apply']>;
+  /** Also where an erasure has replaced keys that it uses. `translated` is then what was applied in its place. */
+  apply(
+    document: Document,
+    batch: DocumentBatch,
+  ): ReturnType<Document['apply']> & { readonly translated?: DocumentBatch };
   /** Its state, for a snapshot; equal documents have equal bytes. */
   save(document: Document): Uint8Array;
   load(bytes: Uint8Array, context: Context): Decoded<Document>;
@@ -65,7 +68,9 @@ export const documentEngine: DocumentEngine = {
   },
   apply(document, batch) {
     const applied = document.apply(batch);
-    return applied.ok ? applied : document.apply(withErasedNames(batch, document));
+    if (applied.ok) return applied;
+    const translated = withErasedNames(batch, document);
+    return { ...document.apply(translated), translated };
   },
   save: encodeDocument,
   load: (bytes, context) => decodeDocument(bytes, { ...context, erasedNameOf }, inLog),

@@ -14,7 +14,7 @@ import { equalBytes } from '../../base/bytes.ts';
 import type { Context, OpId } from '../../crdt/context.ts';
 import type { Counter } from '../../crdt/counter.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { DocumentChange } from '../../crdt/document/messages.ts';
+import type { DocumentBatch, DocumentChange } from '../../crdt/document/messages.ts';
 import { countBeginnings } from '../../crdt/text/beginnings.ts';
 import { decodeTextOps, encodeTextOps } from '../../crdt/text/codec.ts';
 import { encodeExtension } from '../../crdt/text/extension-codec.ts';
@@ -68,7 +68,12 @@ export type Changed =
       readonly isBeginning: boolean;
       readonly hasMarks: boolean;
     }
-  | { readonly type: 'document'; readonly changes: readonly DocumentChange[] };
+  /** `translated`: as for `DocumentEngine.apply`. */
+  | {
+      readonly type: 'document';
+      readonly changes: readonly DocumentChange[];
+      readonly translated: DocumentBatch | undefined;
+    };
 
 /** By id, ascending: everything that anybody wrote in, without its history. */
 export interface SavedDocuments {
@@ -491,7 +496,8 @@ export class Documents {
     const meant = reading === undefined ? batch.value : this.#engine.renamed(batch.value, document, reading);
     if (meant === undefined) return 'of either branch';
     const applied = this.#engine.apply(document, meant);
-    return applied.ok ? { type: 'document', changes: applied.changes } : applied.reason;
+    if (!applied.ok) return applied.reason;
+    return { type: 'document', changes: applied.changes, translated: applied.translated };
   }
 }
 

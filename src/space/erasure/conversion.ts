@@ -125,8 +125,10 @@ export class Conversion {
     const refused = new Set<Change>();
     for (const change of old) {
       if (!isNew(change) || clashing.has(change)) continue;
-      if (apply(merged, change)) {
-        lacking.push(change);
+      // A key may exist both as it is and as a hash, so blanking has to know where the change went.
+      const placed = apply(merged, change);
+      if (placed !== undefined) {
+        lacking.push(placed);
         ends.set(streamOf(change), change.end);
       } else refused.add(change);
       yield;

@@ -106,9 +106,13 @@ export function ownChangesIn(body: Operations, author: ReplicaId): Change[] {
   });
 }
 
-/** False if it is refused. */
-export const apply = (documents: Documents, { carried }: Change): boolean =>
-  typeof documents.applyCarried(carried) !== 'string';
+/** Returns it as it was applied, which may be under the hashes of deleted keys (ERASE23). Undefined if it is refused. */
+export function apply(documents: Documents, change: Change): Change | undefined {
+  const applied = documents.applyCarried(change.carried);
+  if (typeof applied === 'string') return undefined;
+  const translated = applied?.type === 'document' ? applied.translated : undefined;
+  return translated === undefined ? change : documentChange(change.carried, translated);
+}
 
 /** An author's counters rise within each of these. */
 export const streamOf = ({ carried: { documentId, kind, author } }: Change): string =>

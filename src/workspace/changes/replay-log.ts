@@ -163,7 +163,7 @@ export class LogReplay {
   }
 
   #isAccepted(change: Change): boolean {
-    return change.type !== 'document' || apply(this.#scratch, change);
+    return change.type !== 'document' || apply(this.#scratch, change) !== undefined;
   }
 
   #replayEntry({ documentId, kind }: LoggedSection, { container, ops }: EditEntry, signed: Origin): void {

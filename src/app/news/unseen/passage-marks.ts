@@ -2,9 +2,11 @@
  * Marks passages in an editor, or in a past version: what was added is highlighted, and what was removed stands
  * struck through where it was. The text itself is untouched, and stays editable.
  */
+import { syntaxTree } from '@codemirror/language';
 import { StateEffect, StateField, type EditorState, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
 import { shorten } from '../../../base/shorten.ts';
+import { shownInline, shownText } from '../../../workspace/text/shown-text.ts';
 import { strings } from '../../documents/change-strings.ts';
 
 /** Of a longer deletion only the beginning is shown. All of it is put back. */
@@ -54,9 +56,18 @@ class Removed extends WidgetType {
   }
 }
 
+/** As the page showed it. Code and formulas are literal, and so is a deletion of nothing but markup. */
+function struckText(state: EditorState, at: number, removed: string, isBlock: boolean): string {
+  if (/Code|Formula/.test(syntaxTree(state).resolve(at).name)) return removed;
+  const source = removed.slice(0, 2 * removedMax);
+  const { text } = isBlock ? shownText(source, { hasMarkers: true, isExcerpt: true }) : shownInline(source);
+  return text.trim() === '' ? removed : text;
+}
+
 const changedLine = Decoration.line({ class: 'cm-changed' });
 
-function decorationsOf({ doc }: EditorState, passages: readonly MarkedPassage[]): DecorationSet {
+function decorationsOf(state: EditorState, passages: readonly MarkedPassage[]): DecorationSet {
+  const { doc } = state;
   const placed: Range<Decoration>[] = [];
   const lines = new Set<number>();
   for (const passage of passages) {
@@ -66,8 +77,10 @@ function decorationsOf({ doc }: EditorState, passages: readonly MarkedPassage[])
     const isAbove = at === line.from && (removed.endsWith('\n') || line.length === 0);
     const block = removed.trim() !== '' && (isAbove || (at === line.to && removed.startsWith('\n')));
     const side = block && !isAbove ? 1 : -1;
-    if (removed !== '')
-      placed.push(Decoration.widget({ widget: new Removed(passage, block), block, side }).range(at));
+    if (removed !== '') {
+      const widget = new Removed({ ...passage, removed: struckText(state, at, removed, block) }, block);
+      placed.push(Decoration.widget({ widget, block, side }).range(at));
+    }
     if (removed !== '' && !block) lines.add(line.from);
     const mark = Decoration.mark({ tagName: 'ins', class: 'cm-added', attributes: { title: label } });
     for (const { from, to } of added.filter(range => range.from < range.to && range.to <= doc.length)) {
@@ -106,7 +119,8 @@ function copyStruck(event: ClipboardEvent, { root }: EditorView): void {
 
 /** The space beside the lines, as in the editor's theme. */
 const side = 'max(var(--side, 24px), calc((100% - var(--measure)) / 2))';
-const barOf = (colour: string): string => `-13px 0 var(--sheet), -16px 0 var(--${colour})`;
+/** The first shadow covers all but a bar of the second, which is smaller so that its edges do not show when zoomed. */
+const barOf = (colour: string): string => `-13px 0 var(--sheet), -17px 0 0 -1px var(--${colour})`;
 const theme = EditorView.baseTheme({
   '.cm-added': { background: 'color-mix(in oklch, var(--safe) 22%, transparent)', textDecoration: 'none' },
   '.cm-changed': { boxShadow: barOf('safe') },

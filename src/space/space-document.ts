@@ -1,14 +1,13 @@
 /** A document of a space, known by its name, as programs use it. */
 import { checkArgumentCount, checkKnown } from '../base/arguments.ts';
 import type { DocumentId } from '../base/ids.ts';
-import type { Document, HeldTransaction } from '../crdt/document/document.ts';
+import type { Document } from '../crdt/document/document.ts';
 import type { DocumentCounter } from '../crdt/document/handles/counter.ts';
 import type { DocumentChange } from '../crdt/document/messages.ts';
 import type { Savepoint } from '../crdt/document/rollback.ts';
-import { documentEngine } from '../replica/documents/document-engine.ts';
-import { transactionBytesMax, TransactionTooLarge } from '../replica/documents/documents.ts';
 import type { Changed, ValuesSession } from './document-sessions.ts';
 import { checkFunction, type Edits, type Subscriber } from './edits.ts';
+import { HeldValues } from './held-values.ts';
 import { SpaceText } from './space-text.ts';
 import type { Participant } from './transactions.ts';
 import { Collection, type CollectionOptions } from './values/collection.ts';
@@ -77,7 +76,7 @@ export class SpaceDocument<Shape = unknown> {
   readonly #edits: Edits;
   readonly #values: ValuesSession;
   readonly #textIdOf: (name: string) => DocumentId;
-  readonly #spoilt: () => void;
+  readonly #held: HeldValues;
   readonly #texts = new Map<string, SpaceText>();
   readonly #snapshot = new MapSnapshot();
   readonly #undo = new UndoStacks();
@@ -97,14 +96,9 @@ export class SpaceDocument<Shape = unknown> {
   );
   readonly #participant: Participant = {
     savepoint: () => this.#savepoint(),
-    check: () => {
-      const batch = this.#held?.batch();
-      if (batch && documentEngine.write(batch).length > transactionBytesMax) throw new TransactionTooLarge();
-    },
+    check: () => this.#held.check(),
     end: () => this.#store(),
   };
-  /** Its edits in the open transaction. */
-  #held: HeldTransaction | undefined;
   #isReverting = false;
 
   /**
@@ -122,7 +116,7 @@ export class SpaceDocument<Shape = unknown> {
     this.#edits = edits;
     this.#values = edits.documents.valuesOf(documentId);
     this.#textIdOf = textIdOf;
-    this.#spoilt = spoilt;
+    this.#held = new HeldValues(this.#values, spoilt);
     exposeContent(this);
     edits.follow(documentId, changed => this.#receive(changed));
   }
@@ -130,7 +124,7 @@ export class SpaceDocument<Shape = unknown> {
   /**
    * Everything that `edits` changes in this document's values is one unit: it is signed, stored and shown to others
    * as a whole. An edit outside any transaction is one by itself. If `edits` throws or writes too much, nothing has
-   * changed, also in texts and other documents. It must be synchronous.
+   * changed, also in texts, other documents and the workspace. It must be synchronous.
    */
   transact(edits: () => void): void {
     checkArgumentCount('document.transact(edits)', arguments, 1);
@@ -152,13 +146,13 @@ export class SpaceDocument<Shape = unknown> {
         transactions.join(this.#participant);
         return edits();
       });
-    if (this.#held === undefined) return this.#edits.run(run);
+    if (!this.#held.isHeld) return this.#edits.run(run);
     this.#edits.checkConfinement(this.#values.documentId);
     return run();
   }
   /** One edit, which changes nothing if it throws, and so needs no savepoint of its own. */
   #edit(edit: () => void): void {
-    if (this.#held === undefined) {
+    if (!this.#held.isHeld) {
       this.#transact(edit);
       return;
     }
@@ -167,8 +161,7 @@ export class SpaceDocument<Shape = unknown> {
     edit();
   }
   #savepoint(): Savepoint {
-    this.#held ??= this.#document.hold();
-    const savepoint = this.#held.savepoint();
+    const savepoint = this.#held.savepoint(this.#document);
     const dropSteps = this.#undo.savepoint();
     return {
       ...savepoint,
@@ -179,14 +172,7 @@ export class SpaceDocument<Shape = unknown> {
     };
   }
   #store(): void {
-    this.#held?.release();
-    this.#held = undefined;
-    try {
-      this.#values.transact(() => undefined);
-    } catch (error) {
-      this.#spoilt();
-      throw error;
-    }
+    this.#held.end();
     if (!this.#isReverting) this.#undo.edited();
   }
 

@@ -36,6 +36,11 @@ export class SpaceText {
   readonly session: TextSession;
   /** @internal */
   readonly edits: Edits;
+  /**
+   * Called when `draft` has changed.
+   * @internal
+   */
+  onDraft: (() => void) | undefined;
   /** Edits that wait for the end of a transaction. A text cannot be rolled back, so it does not have them yet. */
   readonly #held: HeldEdit[] = [];
   /** The text after the first `count` of them. */
@@ -48,12 +53,14 @@ export class SpaceText {
         rollBack: () => {
           this.#held.length = length;
           this.#draft = draft;
+          this.onDraft?.();
         },
         close: () => undefined,
       };
     },
     end: () => {
       this.#draft = undefined;
+      this.onDraft?.();
       for (const { run } of this.#held.splice(0)) run();
     },
   };
@@ -72,6 +79,13 @@ export class SpaceText {
     const previewed = this.#held.slice(count).reduce((before, { preview }) => preview(before), text);
     this.#draft = { count: this.#held.length, text: previewed };
     return previewed;
+  }
+  /**
+   * The text as the open transaction would leave it. Undefined if that has not edited it.
+   * @internal
+   */
+  get draft(): string | undefined {
+    return this.#held.length === 0 ? undefined : this.toString();
   }
   /** The text itself, so that it can be used wherever a document's snapshot can. */
   toJSON(): string {
@@ -98,7 +112,14 @@ export class SpaceText {
   set(text: string): void {
     checkArgumentCount('text.set(text)', arguments, 1);
     checkText(text);
-    this.#edit({ run: () => this.#set(text), preview: () => text, length: text.length });
+    this.setAround(text, write => write());
+  }
+  /**
+   * Like `set`. `around` runs when the text is written, which a transaction puts off, and must call `write`.
+   * @internal
+   */
+  setAround(text: string, around: (write: () => void) => void): void {
+    this.#edit({ run: () => around(() => this.#set(text)), preview: () => text, length: text.length });
   }
   #set(text: string): void {
     const { documents, catalogueId } = this.edits;
@@ -171,6 +192,7 @@ export class SpaceText {
       }
       transactions.join(this.#participant);
       this.#held.push(edit);
+      this.onDraft?.();
     });
   }
 

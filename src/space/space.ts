@@ -11,8 +11,10 @@ import { cleanName } from '../replica/peers/profile.ts';
 import { nobleCrypto } from '../base/crypto.ts';
 import { afterRead, missingFrom, newSession } from '../sync/session-token.ts';
 import { failedDisk, type Entries } from './directory.ts';
+import type { ValuesSession } from './document-sessions.ts';
 import { Edits, isolated, SpaceClosed } from './edits.ts';
 import type { Files } from './files/files.ts';
+import { HeldValues } from './held-values.ts';
 import { linkAt } from './link.ts';
 import type { Locks } from './access/api.ts';
 import type { Mailbox } from './mailbox/mailbox.ts';
@@ -240,7 +242,9 @@ export class Space {
       edits: this.#edits,
       names: this.#names,
       group: this.#connection?.group,
-      textOf: (documentId: DocumentId) => new SpaceText(this.#edits, documentId),
+      textOf: (documentId: DocumentId) =>
+        documentId === this.page.session.documentId ? this.page : new SpaceText(this.#edits, documentId),
+      heldValuesOf: (session: ValuesSession) => new HeldValues(session, () => this.#ended()),
       until: this.#until.bind(this),
     };
   }

@@ -18,6 +18,8 @@ export interface Participant {
 export class Transactions {
   /** For each open transaction, the outermost first: where its participants were when they joined it. */
   readonly #open: Map<Participant, Savepoint>[] = [];
+  /** What runs once the outermost has ended. */
+  readonly #deferred: (() => void)[] = [];
 
   get isOpen(): boolean {
     return this.#open.length > 0;
@@ -29,9 +31,16 @@ export class Transactions {
       if (!savepoints.has(participant)) savepoints.set(participant, participant.savepoint());
   }
 
+  /** Runs `action` once the open transactions are stored, or at once if there is none. A rollback drops it. */
+  defer(action: () => void): void {
+    if (this.isOpen) this.#deferred.push(action);
+    else action();
+  }
+
   run<Result>(edits: () => Result): Result {
     const isOutermost = !this.isOpen;
     const savepoints = new Map<Participant, Savepoint>();
+    const deferredBefore = this.#deferred.length;
     this.#open.push(savepoints);
     try {
       const result = edits();
@@ -39,21 +48,23 @@ export class Transactions {
       return result;
     } catch (error) {
       for (const savepoint of savepoints.values()) savepoint.rollBack();
+      this.#deferred.length = deferredBefore;
       throw error;
     } finally {
       this.#open.pop();
       for (const savepoint of savepoints.values()) savepoint.close();
-      if (isOutermost) endAll([...savepoints.keys()]);
+      if (isOutermost)
+        runAll([...Array.from(savepoints.keys(), one => () => one.end()), ...this.#deferred.splice(0)]);
     }
   }
 }
 
 /** One that fails must not leave the others holding their edits. */
-function endAll(participants: readonly Participant[]): void {
+function runAll(steps: readonly (() => void)[]): void {
   const errors: unknown[] = [];
-  for (const participant of participants)
+  for (const step of steps)
     try {
-      participant.end();
+      step();
     } catch (error) {
       errors.push(error);
     }

@@ -4,21 +4,23 @@
  * This library is bundled apart from `peerloom/space`, so that one build serves Node and browsers.
  * Texts and errors such as `SpaceClosed` therefore come from the space, and are never constructed here.
  */
-import { catalogueIdOf, firstPageIdOf, type DocumentId } from '../base/ids.ts';
+import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
 import { JournalCursor, type Journaled } from '../crdt/journal.ts';
 import { KnownDecisions } from '../services/bookings/known-decisions.ts';
 import { DecidedRequests } from '../services/bookings/decided-requests.ts';
 import { DecisionRecord } from '../replica/raft-group/decision-record.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { Changed, TextSession, ValuesSession } from '../space/document-sessions.ts';
+import type { Changed, TextSession } from '../space/document-sessions.ts';
 import { isolated, type Subscriber } from '../space/edits.ts';
 import { BookingService } from '../space/services/bookings.ts';
+import type { SpaceText } from '../space/space-text.ts';
 import type { Space } from '../space/space.ts';
 import { coalesced, type Watched } from '../space/until.ts';
 import { nobleCrypto } from '../base/crypto.ts';
 import { foldersTree } from './model/folders.ts';
 import { noteIdPrefix } from './model/note-ids.ts';
 import { Directory, type PersonRef } from './model/people.ts';
+import type { Values } from './model/session.ts';
 import { SignedDirectory } from './model/signed-directory.ts';
 
 /** The keys of the catalogue whose changes bear only on the list, and on the documents that they name. */
@@ -26,7 +28,7 @@ const listKeys = ['documents', 'order', foldersTree];
 
 export class WorkspaceContext {
   readonly space: Space['internals'];
-  readonly catalogue: ValuesSession;
+  readonly catalogue: Values;
   readonly firstPage: DocumentId;
   /** The texts that have changed. */
   readonly texts: Journaled<DocumentId> = { journal: undefined };
@@ -36,6 +38,9 @@ export class WorkspaceContext {
   /** For `space.until`: a program may wait for hundreds of bookings at once. */
   readonly steps: Watched;
   readonly #people: SignedDirectory;
+  /** A transaction must meet each document and text as one participant. */
+  readonly #values = new Map<DocumentId, Values>();
+  readonly #texts = new Map<DocumentId, SpaceText>();
   /** By the start of a document's id, which its notes share, or under `list`. No set is empty. */
   readonly #watchers = new Map<string, Set<Subscriber>>();
   readonly #catalogueCursor = new JournalCursor<string>();
@@ -48,7 +53,7 @@ export class WorkspaceContext {
     const { runtime, group } = this.space;
     const { spaceId, driver } = runtime;
     this.steps = coalesced(driver, runtime.platform);
-    this.catalogue = this.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
+    this.catalogue = this.valuesOf(this.space.edits.catalogueId);
     this.firstPage = firstPageIdOf(nobleCrypto, spaceId);
     this.#people = new SignedDirectory(runtime, this.space.names, this.catalogue);
     const record = group?.decisions.record ?? new DecisionRecord(nobleCrypto, spaceId, driver);
@@ -80,8 +85,40 @@ export class WorkspaceContext {
   pageOf(documentId: DocumentId): TextSession {
     return this.space.runtime.documents.textOf(documentId);
   }
-  valuesOf(documentId: DocumentId): ValuesSession {
-    return this.space.runtime.documents.valuesOf(documentId);
+  /** Unlike those through `pageOf`, its edits join the program's open transaction. */
+  textOf(documentId: DocumentId): SpaceText {
+    const known = this.#texts.get(documentId);
+    if (known !== undefined) return known;
+    const text = this.space.textOf(documentId);
+    text.onDraft = () => this.texts.journal?.record(documentId);
+    this.#texts.set(documentId, text);
+    return text;
+  }
+  draftOf(documentId: DocumentId): string | undefined {
+    return this.#texts.get(documentId)?.draft;
+  }
+  /** Its edits join the program's open transaction. */
+  valuesOf(documentId: DocumentId): Values {
+    const known = this.#values.get(documentId);
+    if (known !== undefined) return known;
+    const { documents, transactions } = this.space.edits;
+    const session = documents.valuesOf(documentId);
+    const held = this.space.heldValuesOf(session);
+    const values: Values = {
+      get document() {
+        return session.document;
+      },
+      transact(edits) {
+        if (!transactions.isOpen) {
+          session.transact(edits);
+          return;
+        }
+        transactions.join(held);
+        session.document.atomically(() => edits(session.document));
+      },
+    };
+    this.#values.set(documentId, values);
+    return values;
   }
   subscribeDocuments(notify: (documentId: DocumentId) => void): () => void {
     return this.space.runtime.documents.subscribe(notify);
@@ -124,7 +161,7 @@ export class WorkspaceContext {
     if (this.#watchers.size === 0) return [];
     if (documentId === this.recordId) return this.#watchersUnder(this.#watchers.keys());
     // A page without a title is listed by its first line.
-    if (documentId !== this.catalogue.documentId)
+    if (documentId !== this.space.edits.catalogueId)
       return this.#watchersUnder([noteIdPrefix(documentId), ...(type === 'text' ? ['list'] : [])]);
     const { root } = this.catalogue.document;
     const keys = this.#catalogueCursor.take(root.crdt);

@@ -135,9 +135,11 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
       if (note === undefined) return;
       const stored = this.#note(id);
       if (note === stored.read()) return;
-      stored.settle();
-      this.context.space.textOf(stored.id).set(note);
-      stored.settle();
+      this.context.textOf(stored.id).setAround(note, write => {
+        stored.settle();
+        write();
+        stored.settle();
+      });
     });
   }
 

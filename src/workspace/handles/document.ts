@@ -22,8 +22,11 @@ import type { Target } from '../model/review.ts';
 import { titleOfPage } from '../model/titles.ts';
 
 /** @internal */
-export const shownTitle = (context: WorkspaceContext, { documentId, kind, title }: CatalogueEntry): string =>
-  title === '' && kind === 'page' ? titleOfPage(context.pageOf(documentId)) : title;
+export function shownTitle(context: WorkspaceContext, { documentId, kind, title }: CatalogueEntry): string {
+  if (title !== '' || kind !== 'page') return title;
+  const draft = context.draftOf(documentId);
+  return titleOfPage(draft === undefined ? context.pageOf(documentId) : { start: length => draft.slice(0, length) });
+}
 
 /** @internal */
 export interface Item {
@@ -123,7 +126,14 @@ export abstract class DocumentHandle<Snapshot> {
   /** Takes it out of the trash. */
   restore(): void {
     const { catalogue, space } = this.context;
-    space.edits.run(() => catalogue.transact(document => restoreDocument(document, this.documentId)));
+    space.edits.run(() => {
+      this.#checkCreated();
+      catalogue.transact(document => restoreDocument(document, this.documentId));
+    });
+  }
+  #checkCreated(): void {
+    if (!this.#entry.present && this.documentId !== this.context.firstPage)
+      throw new WorkspaceError('not-found', 'this document does not exist; a transaction that throws creates none');
   }
 
   /**
@@ -161,6 +171,7 @@ export abstract class DocumentHandle<Snapshot> {
    */
   protected run<Result>(edits: () => Result): Result {
     return this.context.space.edits.run(() => {
+      this.#checkCreated();
       if (this.deleted)
         throw new WorkspaceError('not-found', `"${this.title}" was deleted; restore() it first`);
       return edits();

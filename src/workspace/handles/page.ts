@@ -18,14 +18,14 @@ function asMarkdown(text: SpaceText): SpaceText {
 export class PageHandle extends DocumentHandle<PageSnapshot> {
   readonly kind = 'page';
   /** Edit it directly, or bind an editor to it with `peerloom/codemirror`. */
-  readonly text: SpaceText = asMarkdown(this.context.space.textOf(this.documentId));
+  readonly text: SpaceText = asMarkdown(this.context.textOf(this.documentId));
 
   /**
    * As the app shows it. Unlike `text`, it has moved rows and columns in their new positions, and every
    * competing version.
    */
   toMarkdown(): string {
-    return exportedMarkdown(this.context, this.documentId);
+    return this.text.draft ?? exportedMarkdown(this.context, this.documentId);
   }
 
   /** @internal */

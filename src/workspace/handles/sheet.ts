@@ -207,8 +207,11 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
       checkWhole('place', options.place, 1, places);
     }
     this.run(() => this.#checkSlot(sheetSlot));
+    const whenCommitted = this.#watchTransaction();
     // A member may hold some tickets in escrow, which the Raft group would report as taken.
     const client = kind === 'tickets' ? this.context.space.group?.client : undefined;
+    // A claim cannot be rolled back.
+    if (client && whenCommitted) await whenCommitted();
     const ticket =
       client && (await new Promise<string | undefined>(resolve => client.claim(resource, resolve)));
     if (client !== undefined) this.#checkSlot(sheetSlot);
@@ -216,7 +219,7 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     const random = ticket ?? crypto.getRandomValues(new Uint8Array(8));
     const { place = kind === 'slot' ? 1 : 0 } = options;
     const turn = turnAfter(this.#updateIndex().requests.values(), decisions, wallMs);
-    return this.transact(document => {
+    const requestId = this.transact(document => {
       const id = addRequest(document, {
         ...self,
         who: self.name,
@@ -230,6 +233,21 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
       this.recordTitles(sheetSlot, id);
       return id;
     });
+    if (whenCommitted) await whenCommitted();
+    return requestId;
+  }
+  /** Inside a transaction, returns a function that waits for its end, and rejects if it was rolled back. */
+  #watchTransaction(): (() => Promise<void>) | undefined {
+    const { transactions } = this.context.space.edits;
+    if (!transactions.isOpen) return undefined;
+    let isCommitted = false;
+    transactions.defer(() => void (isCommitted = true));
+    return async () => {
+      // A transaction is synchronous.
+      await Promise.resolve();
+      if (!isCommitted)
+        throw new WorkspaceError('not-found', 'the request was dropped, since its transaction threw');
+    };
   }
   #checkSlot(slot: SheetSlot): void {
     const { decisions, replica, wallMs } = this.context;

@@ -100,6 +100,8 @@ export class Note<Text extends NoteText = NoteText> {
 
   /** What the note says. Changes nothing, so readers see the same. */
   read(): string {
+    const draft = this.#session.draftOf?.(this.id);
+    if (draft !== undefined) return draft;
     const { page } = this;
     const hidden = page.shownPositions(duplicatesIn(this.#facts.values()).map(({ duplicate }) => duplicate));
     let text = page.text();

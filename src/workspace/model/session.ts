@@ -26,6 +26,8 @@ export function automatically({ replica }: Logged, edits: () => void): void {
 export interface NoteSession<Text extends NoteText> extends Logged {
   readonly catalogue: Values;
   pageOf(documentId: DocumentId): Text;
+  /** A text as a program's open transaction would leave it, if that has edited it. */
+  draftOf?(documentId: DocumentId): string | undefined;
   valuesOf(documentId: DocumentId): Values;
   subscribeDocuments(notify: (documentId: DocumentId) => void): () => void;
 }

@@ -65,6 +65,7 @@ export class Laptop {
     return {
       ...{ keys: this.keys, device: this.device, replica, driver },
       take: encrypted => ingestBackup(nobleCrypto, this.keys, encrypted, taking),
+      store: () => undefined,
       attached: () => Promise.resolve(this.attached),
       entry: { get: () => this.entry, set: value => (this.entry = value) },
       notes: { get: () => this.notes, set: changed => (this.notes = { ...this.notes, ...changed }) },

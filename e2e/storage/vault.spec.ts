@@ -113,6 +113,35 @@ test('a vault is set up in Settings, and gets what is written later', async ({ b
   expect(kinds()).toEqual(['whole', 'part']);
 });
 
+test('[VAULT19] the store comes back from a vault @rest', async ({ browser, server }) => {
+  const { ana, vault, file, spaceLink } = await setUp(server, browser);
+  // The keys that a program's commit writes.
+  for (const key of ['app/order', 'store/head/first'])
+    await expect
+      .poll(() =>
+        ana.page.evaluate(key => {
+          const client = globalThis.peerloom?.session.group.client;
+          return client && new Promise(resolve => client.put(key, Uint8Array.of(7), ({ ok }) => resolve(ok)));
+        }, key),
+      )
+      .toBe(true);
+  await bringUpToDate(vault);
+  await ana.page.context().close();
+
+  const { writer, fetch } = await waiting(await browser.newContext(), spaceLink);
+  await fetch(file);
+  await expect(writer.page.getByText(/added from the vault/)).toBeVisible();
+  await expect
+    .poll(() => writer.page.evaluate(() => globalThis.peerloom?.session.group.takeOver()))
+    .toBeUndefined();
+  await expect
+    .poll(() =>
+      writer.page.evaluate(() => globalThis.peerloom?.session.group.client?.peek('app/order')?.value?.[0]),
+    )
+    .toBe(7);
+  expect(writer.errors).toEqual([]);
+});
+
 test('a lost laptop comes back from a vault that was killed in between @rest', async ({
   browser,
   server,

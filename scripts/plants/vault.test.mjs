@@ -12,7 +12,7 @@ const plant = {
   name: 'files-named-by-batch-id',
   file: 'src/space/vault/keeper.ts',
   edits: [
-    ["plan.type === 'whole',\n    own,", "plan.type === 'whole',\n    { ...own, last: batches.at(-1) },"],
+    ['{ ...own, store: store?.version }', '{ ...own, last: batches.at(-1) }'],
     ["digest('SHA-256', encrypted)", "digest('SHA-256', own.last.subarray(0, -64))"],
     ["hash.digest('hex') !== file.name", 'false', 'headless/vault-folder.ts'],
     ['(await hashOf(path)) !== name', 'false', 'headless/vault-folder.ts'],

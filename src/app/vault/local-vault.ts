@@ -31,7 +31,7 @@ import { VisitFailed } from '../../space/vault/visit.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { Entry } from '../../services/vault/entry.ts';
 import { decodeKeepFragment, encodeKeepFragment } from '../../services/vault/link.ts';
-import { bytesIn, fileEveryMs, isDue } from '../../services/vault/plan.ts';
+import { bytesIn, fileEveryMs, hasNewStore, isDue } from '../../services/vault/plan.ts';
 import { filesIfAny } from '../attachments/entrance.ts';
 import { linkOf, pageServers } from '../session/page-servers.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -46,6 +46,7 @@ import type {
 import { entryKey, notesKeyOf } from './vault-watch.ts';
 import { strings } from './strings.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
+import { committedStore } from '../../space/services/restored-store.ts';
 import { acquire, inOneTab } from '../../space/runtime/frozen-tabs.ts';
 import { thisTab } from '../../space/tab/this-tab.ts';
 
@@ -103,6 +104,7 @@ class LocalVault implements VaultSession {
         return !this.#mayWrite();
       },
       take: encrypted => storage.importFile(new Blob([encrypted])),
+      store: () => committedStore(session.runtime),
       attached: () => attachedOf(session),
       entry: {
         get: () => catalogue.document.root.get(entryKey),
@@ -128,7 +130,8 @@ class LocalVault implements VaultSession {
     const keeper = this.#keeper(pending);
     const entry = pending === undefined ? this.#entry : undefined;
     const link = pending === undefined ? entry : { key: pending, owner: this.#space.device.deviceKey };
-    const { clock, mark } = holdingOf(this.#space);
+    const own = holdingOf(this.#space);
+    const { clock, mark } = own;
     const isKept = keeper === 'this' || keeper === 'other';
     return {
       keeper,
@@ -136,7 +139,10 @@ class LocalVault implements VaultSession {
       awaitsKey:
         isKept && (entry === undefined || needsNewKey(this.#space, entry) || entry.former.length > 0),
       hasNewLinks: isKept && entry?.isRekeyed === true && entry.mark === mark && saved !== mark,
-      behind: keeper === 'this' && receipt?.mark === mark ? countAhead(clock, receipt.clock) : undefined,
+      behind:
+        keeper === 'this' && receipt?.mark === mark
+          ? countAhead(clock, receipt.clock) + Number(hasNewStore(receipt, own))
+          : undefined,
       reading: this.#reading,
       fault: this.#fault,
     };
@@ -237,11 +243,13 @@ class LocalVault implements VaultSession {
     if (!this.#session.status().online) return false;
     const own = holdingOf(this.#space);
     const isRekeying = this.#entry?.mark !== own.mark || this.#entry.former.length > 0;
+    // The store on the disk may differ from the applied one, and then no visit brings the two versions together.
+    const isJustVisited = performance.now() - this.#filesVisit.sinceMs < fileEveryMs;
     return (
       keeper === 'pending' ||
       isRekeying ||
       needsAccessFile(this.#space) ||
-      isDue(receipt, own, Date.now()) ||
+      isDue(receipt, isJustVisited ? { ...own, store: undefined } : own, Date.now()) ||
       this.#areFilesDue
     );
   }

@@ -18,7 +18,13 @@ export interface DeviceNotes extends Notes {
 interface Stored {
   readonly pending?: string;
   readonly drawn?: { readonly mark: string; readonly key: string };
-  readonly receipt?: { names: string[]; clock: [ReplicaId, number][]; mark: string; wallMs: number };
+  readonly receipt?: {
+    names: string[];
+    clock: [ReplicaId, number][];
+    mark: string;
+    wallMs: number;
+    store?: { epochId: string; revision: number; bytes: number };
+  };
   readonly saved?: string;
 }
 

@@ -46,6 +46,14 @@ function versionsIn(machine: Machine, prefix: string): readonly Version[] {
 /** Whether anything was ever committed to the store. */
 export const hasCommits = (machine: Machine): boolean => versionsIn(machine, headPrefix).length > 0;
 
+/** The last of those commits. */
+export function lastCommitOf(machine: Machine): Pick<LostWrite, 'epochId' | 'revision'> | undefined {
+  const head = versionsIn(machine, headPrefix)
+    .toSorted((a, b) => a.revision - b.revision)
+    .at(-1);
+  return head && { epochId: head.key.slice(headPrefix.length), revision: head.revision };
+}
+
 const isSame = (a: Uint8Array | undefined, b: Uint8Array | undefined): boolean =>
   a === undefined || b === undefined ? a === b : equalBytes(a, b);
 const byPosition = (a: Position, b: Position): number =>

@@ -232,6 +232,41 @@ test('[VAULT7] a file is due ten minutes after the last one, and at once under a
   ]).toEqual([false, true, true]);
 });
 
+const storeAt = (revision: number, epochId = 'first') => ({ ...own(3), store: { epochId, revision } });
+const withStore = (bytes: number): Receipt => ({
+  ...receipt(3, 1, 2),
+  store: { ...storeAt(5).store, bytes },
+});
+
+test('[VAULT19] a file is due for a later state of the store, or one of another epoch', () => {
+  const holdings = [own(3), storeAt(4), storeAt(5), storeAt(6), storeAt(2, 'second')];
+  expect(holdings.map(one => isDue(withStore(10), one, fileEveryMs))).toEqual([
+    false,
+    false,
+    false,
+    true,
+    true,
+  ]);
+  expect(isDue(receipt(3, 1), storeAt(1), fileEveryMs)).toBe(true);
+  expect(receiptAfter(withStore(10), file(3), own(4), 0).store).toEqual(withStore(10).store);
+  expect(receiptAfter(withStore(10), file(3), storeAt(6), 0, 7).store).toMatchObject({
+    revision: 6,
+    bytes: 17,
+  });
+  expect(receiptAfter(withStore(10), file(3, true), storeAt(6), 0, 7).store?.bytes).toBe(7);
+});
+
+test('[VAULT19] [VAULT8] copies of the store do not pile up, and one that the device lacks is fetched first', () => {
+  const kept = listing(file(1, true), file(2));
+  expect(planOf(kept, withStore(100), storeAt(6)).type).toBe('part');
+  expect(planOf(kept, withStore(101), storeAt(6))).toEqual({ type: 'whole', fetchesFirst: false });
+  for (const lacking of [own(3), storeAt(4)])
+    expect(planOf(kept, withStore(10), { ...lacking, mark: 'two' })).toEqual({
+      type: 'whole',
+      fetchesFirst: true,
+    });
+});
+
 test('[VAULT8] a chain in doubt is replaced, and what the device cannot vouch for is fetched first', () => {
   const plans = [
     planOf(listing(file(1, true)), receipt(3, 1, 2), own(3)),

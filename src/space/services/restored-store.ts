@@ -8,7 +8,7 @@ import { counterMax } from '../../base/limits.ts';
 import { Machine } from '../../consensus/machine/machine.ts';
 import type { DecisionRecord } from '../../replica/raft-group/decision-record.ts';
 import { machinesOf } from '../../replica/raft-group/former-stores.ts';
-import { hasCommits } from '../../replica/raft-group/lost-writes.ts';
+import { hasCommits, lastCommitOf } from '../../replica/raft-group/lost-writes.ts';
 import { readMemberState, restoredStoreKey } from '../../replica/raft-group/rows.ts';
 import type { CommitResult } from '../../storage/store.ts';
 import { TransientFailure } from '../runtime/failures.ts';
@@ -54,6 +54,14 @@ function ownStore({ replica, memberStorage }: SpaceRuntime): Uint8Array | undefi
 
 export const storeForBackup = (runtime: SpaceRuntime): Uint8Array | undefined =>
   ownStore(runtime) ?? rowOf(runtime);
+
+/** The same with its last commit. Undefined if it has only bookings, which the log has too. */
+export function committedStore(runtime: SpaceRuntime) {
+  const bytes = storeForBackup(runtime);
+  const machine = decodeStore(bytes)?.machine;
+  const version = machine && lastCommitOf(machine);
+  return bytes && version && { bytes, version };
+}
 
 /** False if this device has a store already, or can never take over. */
 export async function keepRestoredStore(runtime: SpaceRuntime, value: Uint8Array): Promise<boolean> {

@@ -5,12 +5,15 @@
  */
 import { concatBytes, equalBytes, toHex } from '../../base/bytes.ts';
 import { vaultFileBytesMax } from '../../base/limits.ts';
-import type { SpaceKeys } from '../../base/space-keys.ts';
+import { isWritersStorage, type SpaceKeys } from '../../base/space-keys.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { verifyEd25519 } from '../../net/webrtc/ed25519.ts';
+import { lastCommitOf } from '../../replica/raft-group/lost-writes.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { copyLog, requireMoved } from '../backup/copy-log.ts';
 import { encryptBackup } from '../backup/encrypted-backup.ts';
+import { encodeExtras } from '../backup/whole-backup.ts';
+import { encodeOuterHeader, type Backup } from '../../sync/backup.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import {
   decodeEntry,
@@ -22,7 +25,15 @@ import {
 } from '../../services/vault/entry.ts';
 import { keyBytes } from '../../services/vault/link.ts';
 import type { Listing } from '../../services/vault/messages.ts';
-import { dropBefore, planOf, receiptAfter, type Holding, type Receipt } from '../../services/vault/plan.ts';
+import {
+  dropBefore,
+  hasNewStore,
+  planOf,
+  receiptAfter,
+  type Holding,
+  type Receipt,
+  type StoreVersion,
+} from '../../services/vault/plan.ts';
 import { LogReader, UnreadableLog } from '../reading/log-reader.ts';
 import {
   attachedIn,
@@ -51,12 +62,19 @@ export interface Notes {
   readonly receipt?: Receipt | undefined;
 }
 
+interface StoreCopy {
+  readonly bytes: Uint8Array;
+  readonly version: StoreVersion;
+}
+
 export interface StoredSpace {
   readonly keys: SpaceKeys;
   readonly device: Signer;
   readonly replica: Replica;
   readonly driver: Watched;
   readonly take: Ingest;
+  /** `space.store`, as a backup has it. It takes time. */
+  readonly store: () => StoreCopy | undefined;
   /** Undefined in a space that has never had an attached file. */
   readonly attached?: () => Promise<AttachedFiles | undefined>;
   /** Whether another tab has given the device a new key since this one last checked (LOCK19). */
@@ -83,9 +101,19 @@ export class KeeperStopped extends Error {
 
 export const generateKey = (): Uint8Array => crypto.getRandomValues(new Uint8Array(keyBytes));
 
-export function holdingOf({ keys, replica }: StoredSpace): Holding {
-  return { clock: new Map(replica.durableClock), mark: markOf(nobleCrypto, keys.storage) };
+export function holdingOf(space: StoredSpace): Holding {
+  const { keys, replica } = space;
+  const machine = isKeyShared(space) ? undefined : replica.group?.machine;
+  const store = machine && lastCommitOf(machine);
+  return { clock: new Map(replica.durableClock), mark: markOf(nobleCrypto, keys.storage), store };
 }
+
+/** Under an access list of a version up to 1.5, readers can open the vault's files. They must not get the store. */
+const isKeyShared = ({ keys, replica: { gate } }: StoredSpace): boolean =>
+  (gate?.access.accessLists.length ?? 0) > 0 && !isWritersStorage(keys.storage);
+
+const storeOf = (space: StoredSpace): StoreCopy | undefined =>
+  isKeyShared(space) ? undefined : space.store();
 
 /**
  * While the access list in force leaves the earlier link valid: that list, and the storage key of that link.
@@ -229,25 +257,39 @@ async function fillChain(space: StoredSpace, visit: Visit): Promise<Listing> {
   await whenStored(space).catch(() => undefined);
   if (needsAccessFile(space)) await putAccessFile(space, visit);
   const listing = await tidied(visit);
-  const plan = planOf(listing, space.notes.get().receipt, holdingOf(space));
+  const { receipt } = space.notes.get();
+  let store = storeOf(space);
+  const holding = { ...holdingOf(space), store: store?.version };
+  const plan = planOf(listing, receipt, holding);
   if (plan.type === 'nothing') return listing;
   if (plan.type === 'whole' && plan.fetchesFirst) {
     const { refused } = await fetchFiles(visit, listing.files, space.take);
     if (refused === 'newer-version') throw new KeeperStopped(refused);
+    store = storeOf(space);
   }
+  if (plan.type === 'part' && receipt && !hasNewStore(receipt, holding)) store = undefined;
   const since = plan.type === 'part' ? plan.since : new Map();
   const { own, batches } = await batchesSince(space, since);
   const backup = { spaceId: space.keys.spaceId, since, clock: own.clock, batches };
   await put(
     space,
     visit,
-    await encryptBackup(nobleCrypto, space.keys.storage, backup),
+    await encryptFile(space, backup, store?.bytes),
     plan.type === 'whole',
-    own,
+    { ...own, store: store?.version },
+    store?.bytes.length,
   );
   // Before the older chain is deleted, which the still valid link opens by itself.
   if (needsAccessFile(space)) await putAccessFile(space, visit);
   return tidied(visit);
+}
+
+/** With a store, it is a backup with extras, but without attached files. */
+async function encryptFile({ keys }: StoredSpace, backup: Backup, store: Uint8Array | undefined) {
+  if (store === undefined) return encryptBackup(nobleCrypto, keys.storage, backup);
+  const extras = encodeExtras({ secret: generateKey(), files: [], store });
+  const inner = await encryptBackup(nobleCrypto, keys.storage, { ...backup, extras });
+  return concatBytes(encodeOuterHeader(inner.length), inner);
 }
 
 /**
@@ -264,7 +306,7 @@ async function putAccessFile(space: StoredSpace, visit: Visit): Promise<void> {
     clock: new Map(),
     batches: [keptLink.lock],
   };
-  const own = { ...holdingOf(space), clock: backup.clock };
+  const own = { clock: backup.clock, mark: holdingOf(space).mark };
   await put(space, visit, await encryptBackup(nobleCrypto, keptLink.key, backup), false, own);
 }
 
@@ -274,6 +316,7 @@ async function put(
   encrypted: Uint8Array<ArrayBuffer>,
   isWhole: boolean,
   own: Holding,
+  storeBytes?: number,
 ): Promise<void> {
   if (encrypted.length > vaultFileBytesMax) throw new KeeperStopped('too-large');
   const name = toHex(new Uint8Array(await crypto.subtle.digest('SHA-256', encrypted)));
@@ -282,7 +325,7 @@ async function put(
   if (attached !== undefined) await makeRoom(visit, file.bytes, attached);
   if (await space.isKeyReplaced?.()) throw new KeeperStopped('not-kept');
   await visit.put(file, encrypted);
-  space.notes.set({ receipt: receiptAfter(space.notes.get().receipt, file, own, Date.now()) });
+  space.notes.set({ receipt: receiptAfter(space.notes.get().receipt, file, own, Date.now(), storeBytes) });
 }
 
 /** The listing, without the files that a newer whole one has made needless. */

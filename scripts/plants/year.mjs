@@ -118,7 +118,7 @@ const plants = [
     'visitors-hold-tickets',
     0,
     'absent members keep free places',
-    'src/services/bookings/places-alike.ts',
+    'src/services/bookings/held-tickets.ts',
     ['hasOfflineSignUp(document) &&', ''],
   ),
   plant(

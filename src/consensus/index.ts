@@ -59,6 +59,7 @@ export { compareAndSet, put, remove, transaction } from './machine/commands.ts';
 export type {
   Command,
   Comparison,
+  Fence,
   KeyRange,
   LogEntry,
   Operation,

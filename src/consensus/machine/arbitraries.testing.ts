@@ -52,6 +52,13 @@ export const command: fc.Arbitrary<Command> = fc.oneof(
     resource,
     reason: fc.constantFrom('taken', 'limit', 'places'),
   }),
+  fc.record({
+    type: fc.constant('book' as const),
+    wish,
+    resource,
+    place,
+    fence: fc.record({ key, revision: fc.nat(3) }),
+  }),
   fc.constant({ type: 'nothing' as const }),
 );
 export const entry: fc.Arbitrary<LogEntry> = fc.oneof(

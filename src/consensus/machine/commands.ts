@@ -44,6 +44,15 @@ export type Operation =
   | { readonly type: 'delete'; readonly key: string }
   | { readonly type: 'get'; readonly key: string };
 
+/**
+ * A command with a fence is refused as `not-holder` unless `key` was last written by `revision`. So a client that
+ * writes the key stops the commands that others still have under way.
+ */
+export interface Fence {
+  readonly key: string;
+  readonly revision: number;
+}
+
 /** A client's request to the state machine. */
 export type Command =
   /** Changes nothing, and keeps the session alive. */
@@ -61,15 +70,22 @@ export type Command =
   | { readonly type: 'acquire'; readonly lock: string; readonly lease: number }
   | { readonly type: 'release'; readonly lock: string; readonly token: number }
   /** The resource has this many places, numbered from 1. There may be more later, never fewer. */
-  | { readonly type: 'offer'; readonly resource: string; readonly places: number }
+  | { readonly type: 'offer'; readonly resource: string; readonly places: number; readonly fence?: Fence }
   /** `wish`: the booking request's id. `place` 0: the lowest free one. */
-  | { readonly type: 'book'; readonly wish: string; readonly resource: string; readonly place: number }
+  | {
+      readonly type: 'book';
+      readonly wish: string;
+      readonly resource: string;
+      readonly place: number;
+      readonly fence?: Fence;
+    }
   | {
       readonly type: 'reserve';
       readonly wish: string;
       readonly resource: string;
       readonly place: number;
       readonly ttlMs: number;
+      readonly fence?: Fence;
     }
   | { readonly type: 'confirm' | 'cancel'; readonly wish: string }
   /** Decides a booking request against its author, by a rule that the machine does not know. One that is decided stays so. */
@@ -78,6 +94,7 @@ export type Command =
       readonly wish: string;
       readonly resource: string;
       readonly reason: 'taken' | 'limit' | 'places';
+      readonly fence?: Fence;
     };
 
 /** An entry of the replicated log, as the state machine applies it. */

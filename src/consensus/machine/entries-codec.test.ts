@@ -48,6 +48,10 @@ const golden: readonly (readonly [LogEntry, string])[] = [
   ],
   [request({ type: 'confirm', wish: 'w' }), '0102ac0203020b0177'],
   [request({ type: 'cancel', wish: 'w' }), '0102ac0203020c0177'],
+  [
+    request({ type: 'book', wish: 'w', resource: 'r', place: 2, fence: { key: 'a', revision: 9 } }),
+    '0102ac020302' + '0e016109' + '090177017202',
+  ],
 ];
 
 test.each(golden.map(([made, hex]) => [made.type === 'request' ? made.command.type : made.type, made, hex]))(
@@ -73,7 +77,8 @@ test('[MACH41] what cannot be is not decoded', () => {
     ['0103', 'unknown type of an entry'],
     ['01010001', 'a number above 0'],
     ['0100914e', 'number too large'],
-    ['0102ac0203020e', 'unknown type of a command'],
+    ['0102ac0203020f', 'unknown type of a command'],
+    ['0102ac0203020e0161090e', 'a command that takes no fence'],
     ['0102ac02030201000201016101016100', 'a key is written twice'],
     ['0102ac0203020300', 'no time at all'],
     ['0100f40300', 'trailing bytes'],

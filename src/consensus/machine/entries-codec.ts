@@ -35,7 +35,10 @@ const commandTypes = [
   'confirm',
   'cancel',
   'refuse',
-] as const satisfies readonly Command['type'][];
+  'fence',
+] as const satisfies readonly (Command['type'] | 'fence')[];
+/** The commands that a fence may precede. */
+const fencedTypes = ['offer', 'book', 'reserve', 'refuse'] as const;
 const refusalReasons = ['taken', 'limit', 'places'] as const;
 const comparisonTypes = ['revision', 'value', 'holds'] as const;
 const operationTypes = ['put', 'delete', 'get'] as const;
@@ -86,6 +89,8 @@ export function decodeEntry(bytes: Uint8Array): Decoded<LogEntry> {
 }
 
 function writeCommand(writer: Writer, command: Command): void {
+  const fence = 'fence' in command ? command.fence : undefined;
+  if (fence) writer.byte(commandTypes.indexOf('fence')).varString(fence.key).varUint(fence.revision);
   writer.byte(commandTypes.indexOf(command.type));
   switch (command.type) {
     case 'nothing':
@@ -135,6 +140,13 @@ function writeCommand(writer: Writer, command: Command): void {
 }
 function readCommand(reader: Reader): Command {
   const type = commandTypes[reader.byte()] ?? reader.fail('unknown type of a command');
+  if (type !== 'fence') return readFields(reader, type);
+  const fence = { key: readName(reader), revision: readCounter(reader) };
+  const next = commandTypes[reader.byte()];
+  const fenced = fencedTypes.find(one => one === next) ?? reader.fail('a command that takes no fence');
+  return { ...readFields(reader, fenced), fence } as Command;
+}
+function readFields(reader: Reader, type: Command['type']): Command {
   switch (type) {
     case 'nothing':
       return { type };

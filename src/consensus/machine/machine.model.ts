@@ -43,6 +43,9 @@ export class ObviousMachine {
   }
 
   #execute(index: number, command: Command): Result {
+    const fence = 'fence' in command ? command.fence : undefined;
+    if (fence && (this.#store.get(fence.key)?.revision ?? 0) !== fence.revision)
+      return { type: 'refused', reason: 'not-holder' };
     switch (command.type) {
       case 'nothing':
         return { type: 'done' };

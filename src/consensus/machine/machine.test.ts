@@ -307,6 +307,23 @@ test('[MACH30] a request is decided once, no matter who submits it, even after i
   expect(bench.again(3, { ...wish, place: 0 })).toMatchObject({ reason: 'other-wish' });
 });
 
+test('[MACH34] a write of a fence’s key stops the commands that carry its earlier revision', () => {
+  const bench = new Bench();
+  bench.ask(put('decider', Uint8Array.of(1)));
+  const fence = { key: 'decider', revision: bench.machine.revision };
+  expect(bench.ask({ type: 'offer', resource: 'room', places: 1, fence })).toEqual({ type: 'done' });
+  bench.ask(put('decider', Uint8Array.of(1)));
+  const asked = { wish: 'w', resource: 'room', fence };
+  for (const command of [
+    { type: 'offer', resource: 'room', places: 2, fence },
+    { type: 'book', ...asked, place: 1 },
+    { type: 'reserve', ...asked, place: 1, ttlMs: 1000 },
+    { type: 'refuse', ...asked, reason: 'limit' },
+  ] as const)
+    expect(bench.ask(command)).toEqual({ type: 'refused', reason: 'not-holder' });
+  expect([bench.machine.places('room'), bench.machine.wish('w')]).toEqual([1, undefined]);
+});
+
 test('[MACH31] tickets are the lowest numbers that are free, and none is given twice', () => {
   const bench = new Bench();
   bench.ask({ type: 'offer', resource: 'train', places: 3 });

@@ -214,6 +214,8 @@ export class Machine {
     this.#bookings.expire(this.#nowMs);
   }
   #execute(index: number, command: Command): Result {
+    if ('fence' in command && !this.#compares({ type: 'revision', ...command.fence }))
+      return refused('not-holder');
     switch (command.type) {
       case 'nothing':
         return done;

@@ -12,7 +12,7 @@ import { catalogueIdOf, decisionRecordIdOf, type DeviceId, type DocumentId } fro
 import { isAnswerableKind, type AnswerableKind } from '../../base/document-kinds.ts';
 import { Listeners } from '../../base/listeners.ts';
 import type { Decisions } from '../../services/bookings/booking-sheet.ts';
-import { hasGuestsKey } from '../../services/bookings/places-alike.ts';
+import { hasGuestsKey } from '../../services/bookings/held-tickets.ts';
 import { covers } from '../../clocks/vector-clock.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { encodeRequest } from '../../services/mailbox/messages.ts';

@@ -16,6 +16,7 @@ import {
   transaction,
   type Command,
   type Comparison,
+  type Fence,
   type KeyRange,
   type Operation,
   type Result,
@@ -28,7 +29,7 @@ import type { RaftGroupEvent } from './config.ts';
 import type { RaftGroup } from './raft-group.ts';
 import { heldUntilMs } from './holds.ts';
 
-export type { Command, Comparison, Operation, WishState };
+export type { Command, Comparison, Fence, Operation, WishState };
 
 /**
  * `unavailable`: we are in no group, or too much waits. `in-doubt`: it was perhaps done, and
@@ -265,15 +266,17 @@ export class RaftGroupClient {
       places,
       place,
       ttlMs,
+      fence,
     }: {
       readonly resource: string;
       readonly places: number;
       readonly place: number;
       readonly ttlMs?: number | undefined;
+      readonly fence?: Fence | undefined;
     },
     done: (answer: Answer<Wished>) => void,
   ): void {
-    const asked = { wish: requestId, resource, place };
+    const asked = { wish: requestId, resource, place, ...(fence && { fence }) };
     const command: Command =
       ttlMs === undefined ? { type: 'book', ...asked } : { type: 'reserve', ...asked, ttlMs };
     const ask = () => this.ask(command, answer => done(wishedOf(answer)));
@@ -281,7 +284,7 @@ export class RaftGroupClient {
       ask();
       return;
     }
-    this.ask({ type: 'offer', resource, places }, offered => {
+    this.ask({ type: 'offer', resource, places, ...(fence && { fence }) }, offered => {
       if (!offered.ok) done(offered);
       else if (offered.value.type === 'refused') done({ ok: true, value: refusedBy(offered.value) });
       else ask();
@@ -297,9 +300,12 @@ export class RaftGroupClient {
     requestId: string,
     resource: string,
     reason: RefusalReason,
+    fence: Fence | undefined,
     done: (answer: Answer<Wished>) => void,
   ): void {
-    this.ask({ type: 'refuse', wish: requestId, resource, reason }, answer => done(wishedOf(answer)));
+    this.ask({ type: 'refuse', wish: requestId, resource, reason, ...(fence && { fence }) }, answer =>
+      done(wishedOf(answer)),
+    );
   }
   decisionOf(requestId: string): WishState | undefined {
     return this.#read(group => group.machine?.wish(requestId));

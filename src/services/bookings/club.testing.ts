@@ -2,7 +2,7 @@
  * A test fixture with real submitters, sheets and Raft group members. The sheets sync only when a test says
  * so, so the group is always ahead.
  */
-import type { DocumentId } from '../../base/ids.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import { Groups, type Tab } from '../../sim/raft-group/groups.ts';
@@ -24,9 +24,11 @@ class Member {
   readonly tab: Tab;
   readonly document: Document;
   readonly submitter: RequestSubmitter;
+  /** A program without sheets submits nothing. */
+  hasSheets = true;
   #requests = 0;
 
-  constructor(tab: Tab) {
+  constructor(tab: Tab, hasDecider: boolean) {
     const { world, deviceId } = tab;
     this.tab = tab;
     this.document = documentOf(`a${String(tab.index)}`);
@@ -46,8 +48,9 @@ class Member {
         group: tab.group,
         holdMs: 10_000,
         isHere: id => world.tabs.some(one => one.isUp && one.deviceId === id),
+        ...(hasDecider && { persons: () => (device: DeviceId) => [device] }),
       },
-      () => tab.client,
+      () => (this.hasSheets ? tab.client : undefined),
       { nowMs: () => world.nowMs, after: (ms, run) => world.at(ms, run) },
     );
   }
@@ -69,9 +72,9 @@ class Member {
       this.document.tree(sheetTree).set(node, 'when', encodeSpan(at(to)));
     }
   }
-  book(hour: number, waitsForTickets = false): string {
-    const [slot, { deviceId }] = [this.slot(hour), this.tab];
-    const random = `${deviceId}.${String(++this.#requests).padStart(16, '0')}`;
+  book(hour: number, waitsForTickets = false, deviceId = this.tab.deviceId): string {
+    const slot = this.slot(hour);
+    const random = `${deviceId}.${String(this.tab.index)}${String(++this.#requests).padStart(15, '0')}`;
     const place = slot.kind === 'slot' ? 1 : 0;
     this.edit(document =>
       addRequest(document, { deviceId, who: 'Someone', colour: 1, slot, place, random, waitsForTickets }),
@@ -80,11 +83,12 @@ class Member {
   }
 }
 
-export async function club() {
+/** Without a decider (BOOK9), every member submits. */
+export async function club({ hasDecider = false } = {}) {
   const world = new Groups();
   for (const isFounder of [true, false, false]) await world.add({ isFounder });
   world.until(() => world.tabs.every(tab => tab.group.view().decides));
-  const all = world.tabs.map(tab => new Member(tab));
+  const all = world.tabs.map(tab => new Member(tab, hasDecider));
   const [ana, bo, cleo] = all as [Member, Member, Member];
   const pass = (forMs = 8000): void => {
     for (let ms = 0; ms < forMs; ms += 100) {
@@ -100,5 +104,5 @@ export async function club() {
   };
   const outcomes = (...names: string[]) =>
     names.map(name => ana.tab.client.decisionOf(name)?.type ?? 'undecided');
-  return { all, ana, bo, cleo, pass, sync, meet, outcomes };
+  return { world, all, ana, bo, cleo, pass, sync, meet, outcomes };
 }

@@ -7,6 +7,12 @@ import type { Document } from '../../crdt/document/document.ts';
 /** True unless it was turned off, as for the sheets of earlier versions. */
 export const hasOfflineSignUp = (document: Document): boolean => document.root.get('offlineSignUp') !== false;
 
+/** True in a sheet with a guest link. Its tickets are handed back, or guests would be refused while some are left. */
+export const hasGuestsKey = 'hasGuests';
+
+export const mayHoldTickets = (document: Document): boolean =>
+  hasOfflineSignUp(document) && document.root.get(hasGuestsKey) !== true;
+
 export function setOfflineSignUp(document: Document, isOn: boolean): void {
   if (hasOfflineSignUp(document) !== isOn) document.root.set('offlineSignUp', isOn);
 }

@@ -7,15 +7,12 @@ import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { RaftGroupClient } from '../../replica/raft-group/client.ts';
 import { deviceOf, readShownSlots, type SheetSlot } from './booking-sheet.ts';
-import { hasOfflineSignUp, releasedTickets } from './held-tickets.ts';
+import { mayHoldTickets, releasedTickets } from './held-tickets.ts';
 
 /** By then a request is on disk, … */
 const storedAfterMs = 5000;
 /** … and a ticket that is in no sheet never will be: it is not used after 30 s (local-raft-group.ts). */
 const lostAfterMs = 60_000;
-
-/** True in a sheet with a guest link. Its tickets are handed back, or guests would be refused while some are left. */
-export const hasGuestsKey = 'hasGuests';
 
 type Client = Pick<RaftGroupClient, 'setAlike' | 'unsettled' | 'settle' | 'offered'>;
 
@@ -56,8 +53,7 @@ export class PlacesAlike {
   ): void {
     const shown = [...this.#sheets].flatMap(([id, { document, alike }]) => {
       if (!isShown(id)) return [];
-      const mayHold = hasOfflineSignUp(document) && document.root.get(hasGuestsKey) !== true;
-      return mayHold ? alike : alike.map(one => ({ ...one, places: 0 }));
+      return mayHoldTickets(document) ? alike : alike.map(one => ({ ...one, places: 0 }));
     });
     const alike = new Map<string, number>();
     for (const { resource, places, when } of shown) {

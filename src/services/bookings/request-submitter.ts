@@ -74,7 +74,12 @@ export class RequestSubmitter {
       if (client !== undefined && view?.decides === true) submitter.moveUp(client, duty);
       if (submitter.update()) this.#alike.read(documentId, values.document);
       if (client !== undefined && view?.state === 'member')
-        submitter.submit(client, view.leader?.isReachable === true, duty);
+        submitter.submit(
+          client,
+          view.leader?.isReachable === true,
+          duty,
+          hasDecider ? this.#duty : undefined,
+        );
       const { recorded } = this.#asker;
       // A leader records its decisions in its own log, which no key rotation cuts off while it stays.
       const isExposed = recorded !== undefined && view?.role !== 'leader';

@@ -39,6 +39,8 @@ export interface SheetFacts {
   readonly personOf: (device: DeviceId) => DeviceId;
   /** The requests that have a place, or had one in an earlier epoch, and are not withdrawn. */
   readonly standing: () => Iterable<BookingRequest>;
+  /** The author of each booking of a coming slot whose request the sheet lacks: an earlier decider had it. */
+  readonly unseen: () => Iterable<DeviceId>;
 }
 
 /** `open`: the earliest first. Returns the verdicts by request id. */
@@ -70,18 +72,22 @@ export function judge(open: readonly OpenRequest[], facts: SheetFacts): Map<stri
   };
 
   const counts = new Map<DeviceId, { booked: number; asked: number }>();
-  const countOf = (request: BookingRequest) => {
-    if (facts.limit === 0 || !facts.slotOf(request).isComing) return undefined;
-    const person = facts.personOf(request.deviceId);
+  const countFor = (device: DeviceId) => {
+    const person = facts.personOf(device);
     const count = counts.get(person) ?? { booked: 0, asked: 0 };
     counts.set(person, count);
     return count;
   };
-  if (facts.limit > 0 && others.length > 0)
+  const countOf = (request: BookingRequest) =>
+    facts.limit > 0 && facts.slotOf(request).isComing ? countFor(request.deviceId) : undefined;
+  if (facts.limit > 0 && others.length > 0) {
     for (const request of facts.standing()) {
       const count = countOf(request);
       if (count) count.booked++;
     }
+    // They may have been withdrawn, so they make a request wait, and refuse none.
+    for (const device of facts.unseen()) countFor(device).asked++;
+  }
   const submit = (request: BookingRequest): void => {
     const count = countOf(request);
     if (count) count.asked++;

@@ -5,7 +5,7 @@
  */
 import { isGuestId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { RaftGroupClient, RefusalReason, WishState } from '../../replica/raft-group/client.ts';
+import type { Fence, RaftGroupClient, RefusalReason, WishState } from '../../replica/raft-group/client.ts';
 import { releaseKeyOf } from '../../replica/raft-group/person-keys.ts';
 import {
   confirmRequest,
@@ -20,11 +20,11 @@ import {
   type BookingRequest,
 } from './booking-sheet.ts';
 import { DateClaims } from './date-claims.ts';
-import type { Duty } from './decider-duty.ts';
+import type { DeciderDuty, Duty } from './decider-duty.ts';
 import { judge, limitOf, type SheetFacts, type SlotFacts, type Verdict } from './sheet-rules.ts';
 import { isOnline, type Asker, type SheetValues, type Timers } from './submitter-ports.ts';
 import { bookWithinPlaces } from './fewer-places.ts';
-import { hasOfflineSignUp } from './held-tickets.ts';
+import { hasOfflineSignUp, mayHoldTickets } from './held-tickets.ts';
 import { SeenConfirmations } from './seen-confirmations.ts';
 import { jointBookings, nextStep } from './together.ts';
 import { RequestIndex } from './request-index.ts';
@@ -51,6 +51,8 @@ export class SheetSubmitter {
   readonly #timers: Timers;
   readonly #wake: (afterMs: number) => void;
   #slots = new Map<string, SheetSlot>();
+  /** The slots that people see. */
+  #shown: readonly SheetSlot[] = [];
   /** The slot that people see for a request, which may be a seat of one of `#slots`. Undefined if it is deleted. */
   #shownSlotOf: (request: BookingRequest) => SheetSlot | undefined = () => undefined;
   /** Every request that may need work. One leaves when it needs none, and returns when it or a slot changes. */
@@ -80,6 +82,7 @@ export class SheetSubmitter {
       const slots = readShownSlots(this.values.document, this.#documentId);
       this.#slots = new Map(slots.map(one => [one.resource, one]));
       const shown = readSlots(this.values.document, this.#documentId, []).slots;
+      this.#shown = shown;
       const byResource = new Map(shown.map(one => [one.resource, one]));
       const resolve = poolResolver(shown);
       this.#shownSlotOf = request => byResource.get(resolve(request).resource);
@@ -110,8 +113,11 @@ export class SheetSubmitter {
     return this.#asker.persons ? this.#asker.persons() : device => [device];
   }
 
-  /** Nothing is submitted without a leader: requests would queue in the order of their arrival. */
-  submit(client: RaftGroupClient, hasLeader: boolean, duty: Duty): void {
+  /**
+   * Nothing is submitted without a leader: requests would queue in the order of their arrival. Without `decider`,
+   * as in the Lab, every member submits at once.
+   */
+  submit(client: RaftGroupClient, hasLeader: boolean, duty: Duty, decider: DeciderDuty | undefined): void {
     const { postponed, edits } = this.#advanceJointBookings(client);
     const open = [...this.#open.values()].sort(earlier);
     if (hasLeader) {
@@ -130,13 +136,18 @@ export class SheetSubmitter {
         if (request !== undefined) requests.push(request);
       } else if (hasLeader) this.#open.delete(bookingRequest.name);
     if (hasLeader) {
+      // Read before the verdicts, which hold only under a claim that was answered by then.
+      const fence = decider?.fence(client);
+      const decide = (send: () => void): void => (decider && !fence ? decider.claim(client) : send());
       const verdicts = this.#judge(client, requests, duty);
       const allowed = requests.filter(({ request }) => !verdicts.has(request.name));
       for (const request of planSubmissions(allowed, resource => this.#supplyOf(client, resource)))
-        this.#send(client, request);
+        if (isUndecided(request)) decide(() => this.#send(client, request, fence));
+        else this.#send(client, request);
       for (const { request, progress } of requests) {
         const verdict = verdicts.get(request.name) ?? 'wait';
-        if (verdict !== 'wait' && progress === 'ready') this.#refuse(client, request, verdict);
+        if (verdict !== 'wait' && progress === 'ready')
+          decide(() => this.#refuse(client, request, verdict, fence));
       }
       edits.push(...this.claims.corrections(client, open));
     }
@@ -145,13 +156,13 @@ export class SheetSubmitter {
 
   #judge(client: RaftGroupClient, requests: readonly OpenRequest[], duty: Duty): Map<string, Verdict> {
     const { document } = this.values;
-    const undecided = requests.filter(({ state, isInherited }) => state === undefined && !isInherited);
+    const undecided = requests.filter(isUndecided);
     if (undecided.length === 0) return new Map();
     const waiters = readWaiters(document, this.#documentId).filter(one => isWaiting(document, one, client));
     const limit = limitOf(document);
     const devicesOf = this.#devicesOf();
-    const lacksFacts = (limit > 0 || waiters.length > 0) && (duty === 'starting' || devicesOf === undefined);
-    if (duty === 'leave' || lacksFacts)
+    const lacksFacts = (limit > 0 || waiters.length > 0) && devicesOf === undefined;
+    if (duty === 'leave' || duty === 'starting' || lacksFacts)
       return new Map(undecided.map(({ request }) => [request.name, 'wait']));
     const slots = new Map<SheetSlot | undefined, SlotFacts>();
     const facts: SheetFacts = {
@@ -171,13 +182,25 @@ export class SheetSubmitter {
             ('place' in (client.decisionOf(request.name) ?? {}) ||
               this.#inheritedPlace(client, request) !== undefined),
         ),
+      unseen: () => this.#unseenOwners(client),
     };
     return judge(requests, facts);
   }
+  /** Such a booking cannot be told from a held ticket, so slots that may have those are left out. */
+  #unseenOwners(client: RaftGroupClient): DeviceId[] {
+    const mayHold = mayHoldTickets(this.values.document);
+    return this.#shown
+      .filter(slot => this.#isComing(slot) && !(mayHold && slot.kind === 'tickets'))
+      .flatMap(slot => [...ownersOf(client, slot).values()])
+      .flatMap(name => (this.index.requests.has(name) ? [] : (deviceOf(name) ?? [])));
+  }
+  #isComing({ when }: SheetSlot): boolean {
+    return (when?.endMs ?? Infinity) > (this.#asker.wallMs?.() ?? 0);
+  }
   #factsOf(client: RaftGroupClient, slot: SheetSlot | undefined, waiters: readonly Waiter[]): SlotFacts {
-    const { resource = '', places = 0, kind, pool, when } = slot ?? {};
+    const { resource = '', places = 0, kind, pool } = slot ?? {};
     const owners = [...(slot ? ownersOf(client, slot).values() : [])];
-    const isComing = slot !== undefined && (when?.endMs ?? Infinity) > (this.#asker.wallMs?.() ?? 0);
+    const isComing = slot !== undefined && this.#isComing(slot);
     return {
       key: resource,
       // A request for a pooled slot names the pool's seat.
@@ -189,9 +212,14 @@ export class SheetSubmitter {
       firstWaiter: isComing ? waiters.find(one => one.resource === resource) : undefined,
     };
   }
-  #refuse(client: RaftGroupClient, { name, resource }: BookingRequest, reason: RefusalReason): void {
+  #refuse(
+    client: RaftGroupClient,
+    { name, resource }: BookingRequest,
+    reason: RefusalReason,
+    fence: Fence | undefined,
+  ): void {
     this.#attempts.set(name, 'in-flight');
-    client.refuse(name, resource, reason, answer =>
+    client.refuse(name, resource, reason, fence, answer =>
       answer.ok && answer.value.type !== 'refused' ? void this.#attempts.delete(name) : this.#backOff(name),
     );
   }
@@ -308,7 +336,7 @@ export class SheetSubmitter {
     return { postponed, edits };
   }
 
-  #send(client: RaftGroupClient, { request, state }: OpenRequest): void {
+  #send(client: RaftGroupClient, { request, state }: OpenRequest, fence?: Fence): void {
     const { name, resource, place } = request;
     const answered = ({ ok }: { readonly ok: boolean }): void =>
       ok ? void this.#attempts.delete(name) : this.#backOff(name);
@@ -324,7 +352,7 @@ export class SheetSubmitter {
       const supply = place === 0 && request.waitsForTickets ? this.#supplyOf(client, resource) : undefined;
       const ifFull =
         supply !== undefined && supply.held > 0 && supply.free < supply.devices ? 'wait' : 'refuse';
-      bookWithinPlaces(client, ifFull, name, { resource, places, place, ttlMs }, answer =>
+      bookWithinPlaces(client, ifFull, name, { resource, places, place, ttlMs, fence }, answer =>
         answered({ ok: answer.ok && answer.value.type !== 'refused' }),
       );
     }
@@ -337,6 +365,9 @@ export class SheetSubmitter {
     });
   }
 }
+
+/** Neither this epoch nor an earlier one has decided it. */
+const isUndecided = ({ state, isInherited }: OpenRequest): boolean => state === undefined && !isInherited;
 
 const isHold = ({ isHeld, isWanted, isWithdrawn }: BookingRequest): boolean =>
   isHeld && !isWanted && !isWithdrawn;

@@ -74,6 +74,10 @@ export class ReplicaView {
   text(documentId: DocumentId): Text {
     return this.#wiring.delivery.documents.text(documentId);
   }
+  /** The texts that were requested or edited. */
+  textIds(): Iterable<DocumentId> {
+    return this.#wiring.delivery.documents.textIds();
+  }
   /**
    * A document of named values: a board, a poll, what the space holds. Edit it through `transact`
    * only.

@@ -17,6 +17,8 @@ import type { SpaceText } from '../space/space-text.ts';
 import type { Space } from '../space/space.ts';
 import { coalesced, type Watched } from '../space/until.ts';
 import { nobleCrypto } from '../base/crypto.ts';
+import { isBlankTitle, relabel, type Renaming } from './editing/relabel.ts';
+import { LinkIndex } from './link-index.ts';
 import { foldersTree } from './model/folders.ts';
 import { noteIdPrefix } from './model/note-ids.ts';
 import { Directory, type PersonRef } from './model/people.ts';
@@ -38,6 +40,7 @@ export class WorkspaceContext {
   /** For `space.until`: a program may wait for hundreds of bookings at once. */
   readonly steps: Watched;
   readonly #people: SignedDirectory;
+  readonly #links = new LinkIndex(this);
   /** A transaction must meet each document and text as one participant. */
   readonly #values = new Map<DocumentId, Values>();
   readonly #texts = new Map<DocumentId, SpaceText>();
@@ -122,6 +125,14 @@ export class WorkspaceContext {
   }
   subscribeDocuments(notify: (documentId: DocumentId) => void): () => void {
     return this.space.runtime.documents.subscribe(notify);
+  }
+
+  /** Lets the labels of links follow. Inside a transaction they do at its end, when texts have their edits. */
+  renamed(renaming: Renaming): void {
+    if (renaming.before === renaming.after || isBlankTitle(renaming.after)) return;
+    this.space.edits.transactions.defer(() =>
+      relabel(this, renaming, this.#links.mayBeLinked(renaming) ? undefined : []),
+    );
   }
 
   /** Verifies the signed statements about which devices belong to one person. */

@@ -6,7 +6,8 @@ import { pagePosition } from '../../space/codemirror/held-changes.ts';
 import { titleOf, titleUnits } from '../../workspace/model/titles.ts';
 import { headingsOf } from '../../workspace/text/headings.ts';
 import { extentOf, nodeAround } from './markup/complete-edit.ts';
-import { relabel, titleChanged } from '../links/relabel.ts';
+import { relabel } from '../../workspace/editing/relabel.ts';
+import { titleChanged } from '../links/relabel.ts';
 import { entriesOf, headingOf, headingsIn, recordSlug, type LinkSession } from '../links/targets.ts';
 
 /** A heading that is being edited. */

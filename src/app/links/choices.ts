@@ -6,9 +6,10 @@ import { escapeInline } from '../../space/pages/escape.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { foldersAbove } from '../../workspace/model/folder-path.ts';
 import { moveInto } from '../../workspace/model/folders.ts';
-import { addressOfTarget } from './address.ts';
+import { cardsIn } from '../../workspace/model/linking.ts';
+import { addressOfTarget } from '../../workspace/text/address.ts';
 import { linkStrings } from './strings.ts';
-import { cardsIn, entriesOf, headingsIn, titleOfEntry, type LinkSession } from './targets.ts';
+import { entriesOf, headingsIn, titleOfEntry, type LinkSession } from './targets.ts';
 
 export interface LinkChoice {
   readonly label: string;

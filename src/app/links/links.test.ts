@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
+import { relabel } from '../../workspace/editing/relabel.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { openSession } from '../testing/session.ts';
 import { linkChoices } from './choices.ts';
-import { relabel } from './relabel.ts';
 import { headingOf, recordSlug, withCurrentSlugs } from './targets.ts';
 
 const idOf = (n: number) => String(n).repeat(32) as DocumentId;

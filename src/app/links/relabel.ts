@@ -1,45 +1,7 @@
-/**
- * Makes a link's label follow its target's title. Only the device that renames rewrites the labels: if every
- * device did, each would insert the new title. The stored text is then right for search, exports and programs.
- */
+/** Lets the labels of links follow a title that is being typed. */
 import type { DocumentId } from '../../base/ids.ts';
-import { escapeInline } from '../../space/pages/escape.ts';
-import { titleOf } from '../../workspace/model/titles.ts';
-import { slugOf } from '../../workspace/text/headings.ts';
-import { shownInline } from '../../workspace/text/shown-text.ts';
-import { inlineLinksIn } from '../../workspace/text/inline-links.ts';
-import { addressOfTarget, parseAddress } from './address.ts';
-import { linkingTexts, type LinkSession } from './targets.ts';
-
-export interface Renaming {
-  readonly documentId: DocumentId;
-  /** Whether a link with this part leads to what was renamed. */
-  readonly isTarget: (part: string) => boolean;
-  /** A card's key, for links that still name the card by its title. */
-  readonly key?: string;
-  readonly before: string;
-  readonly after: string;
-}
-
-export function relabel(session: LinkSession, { documentId, isTarget, key, before, after }: Renaming): void {
-  if (before === after) return;
-  for (const textId of new Set([documentId, ...linkingTexts(session, documentId).map(one => one.textId)])) {
-    const page = session.pageOf(textId);
-    const text = page.text();
-    // From the end, so that no edit moves the next.
-    for (const { label, address, to } of inlineLinksIn(text).reverse()) {
-      const target = parseAddress(address);
-      if (target === undefined || (target.documentId ?? textId) !== documentId) continue;
-      const isByTitle = key !== undefined && target.part === slugOf(before);
-      if (isByTitle) page.replace(label.to, to, `](${addressOfTarget({ documentId, part: key })})`);
-      if (
-        (isByTitle || isTarget(target.part)) &&
-        shownInline(text.slice(label.from, label.to)).text === before
-      )
-        page.replace(label.from, label.to, escapeInline(after));
-    }
-  }
-}
+import { isBlankTitle, relabel } from '../../workspace/editing/relabel.ts';
+import type { LinkSession } from './targets.ts';
 
 /** A title is typed letter by letter, and its links follow after a pause of this length. */
 const pauseMs = 800;
@@ -56,19 +18,11 @@ export function titleChanged(
   const id = `${documentId}#${key ?? ''}`;
   const { before = previous, timer } = pending.get(id) ?? {};
   clearTimeout(timer);
-  const isBlank = (title: string): boolean => title === '' || title === titleOf([]);
   const settle = (): void => {
     // The old title is deleted, and the new one is still to come.
-    if (isBlank(after)) return;
+    if (isBlankTitle(after)) return;
     pending.delete(id);
-    if (before !== '')
-      relabel(session, {
-        documentId,
-        isTarget: part => part === (key ?? ''),
-        ...(key && { key }),
-        before,
-        after,
-      });
+    relabel(session, { documentId, ...(key && { key }), before, after });
   };
   pending.set(id, { before, timer: setTimeout(settle, pauseMs) });
 }

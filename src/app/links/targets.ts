@@ -1,11 +1,9 @@
 /** Finds the documents, headings and cards that links lead to, and the links that lead to them. */
 import { hasCards } from '../../base/document-kinds.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import { cleanTitle, keyOf } from '../../base/values.ts';
-import { boardTree } from '../../workspace/model/board.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { foldersAbove } from '../../workspace/model/folder-path.ts';
-import { Note } from '../../workspace/model/notes.ts';
+import { cardsIn, linkingTexts } from '../../workspace/model/linking.ts';
 import { titleOfPage } from '../../workspace/model/titles.ts';
 import { headingLike, headingsOf, slugOf, type Heading } from '../../workspace/text/headings.ts';
 import { anchorFrom, anchorValue } from '../session/stored-anchor.ts';
@@ -63,22 +61,6 @@ export function headingOf(session: LinkSession, documentId: DocumentId, part: st
   );
 }
 
-export function cardsIn(session: LinkSession, documentId: DocumentId) {
-  const { document } = session.valuesOf(documentId);
-  const tree = document.tree(boardTree);
-  return tree.children(undefined).flatMap(column =>
-    tree.children(column).map(id => ({
-      key: keyOf(id),
-      title: cleanTitle(tree.get(id, 'title')),
-      // Most cards have none, and opening a note's text takes time.
-      note: () =>
-        document.map('notes').has(keyOf(id)) || tree.get(id, 'note')
-          ? new Note(session, documentId, boardTree, id)
-          : undefined,
-    })),
-  );
-}
-
 /** An import gives cards new keys, so an imported link names a card by the slug of its title. */
 export const cardOf = (session: LinkSession, documentId: DocumentId, part: string) =>
   cardsIn(session, documentId).find(({ key, title }) => key === part || slugOf(title) === decoded(part));
@@ -99,28 +81,14 @@ export function pathOf(session: LinkSession, href: string): readonly string[] | 
   ];
 }
 
-/** The pages, and the notes of cards, that mention a document. It scans all of them. */
-export function linkingTexts(session: LinkSession, target: DocumentId) {
-  const address = `peerloom:${target}`;
-  return entriesOf(session).flatMap(entry => {
-    const { documentId, kind } = entry;
-    const found = (textId: DocumentId, card?: { key: string; title: string }) => ({
+export const linkedFrom = (session: LinkSession, documentId: DocumentId) =>
+  linkingTexts(session, documentId)
+    .filter(({ textId }) => textId !== documentId)
+    .map(({ textId, entry, card }) => ({
       textId,
       shown: titleOfEntry(session, entry) + (card === undefined ? '' : `: ${card.title}`),
-      href: documentHref(session.spaceId, documentId, card?.key),
-    });
-    if (kind === 'page')
-      return session.pageOf(documentId).text().includes(address) ? [found(documentId)] : [];
-    if (!hasCards(kind)) return [];
-    return cardsIn(session, documentId).flatMap(card => {
-      const note = card.note();
-      return note?.read().includes(address) === true ? [found(note.id, card)] : [];
-    });
-  });
-}
-
-export const linkedFrom = (session: LinkSession, documentId: DocumentId) =>
-  linkingTexts(session, documentId).filter(({ textId }) => textId !== documentId);
+      href: documentHref(session.spaceId, entry.documentId, card?.key),
+    }));
 
 /** For an export, whose readers know no former slugs. `own`: the document that has this Markdown. */
 export const withCurrentSlugs = (session: LinkSession, own: DocumentId, markdown: string): string =>

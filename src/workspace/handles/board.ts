@@ -132,14 +132,19 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
         }
         if (people !== undefined) this.#assign(id, people.map(cleanTitle));
       });
-      if (note === undefined) return;
-      const stored = this.#note(id);
-      if (note === stored.read()) return;
-      this.context.textOf(stored.id).setAround(note, write => {
-        stored.settle();
-        write();
-        stored.settle();
-      });
+      if (note !== undefined) this.#setNote(id, note);
+      const after = cleanTitle(title ?? storedTitle);
+      this.context.renamed({ documentId: this.documentId, key: keyOf(id), before: storedTitle, after });
+    });
+  }
+
+  #setNote(card: OpId, text: string): void {
+    const note = this.#note(card);
+    if (text === note.read()) return;
+    this.context.textOf(note.id).setAround(text, write => {
+      note.settle();
+      write();
+      note.settle();
     });
   }
 

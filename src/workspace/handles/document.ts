@@ -25,7 +25,9 @@ import { titleOfPage } from '../model/titles.ts';
 export function shownTitle(context: WorkspaceContext, { documentId, kind, title }: CatalogueEntry): string {
   if (title !== '' || kind !== 'page') return title;
   const draft = context.draftOf(documentId);
-  return titleOfPage(draft === undefined ? context.pageOf(documentId) : { start: length => draft.slice(0, length) });
+  return titleOfPage(
+    draft === undefined ? context.pageOf(documentId) : { start: length => draft.slice(0, length) },
+  );
 }
 
 /** @internal */
@@ -108,12 +110,14 @@ export abstract class DocumentHandle<Snapshot> {
     return this.context.watch(this.documentId, () => this.toJSON(), notify);
   }
 
-  /** People who have voted or booked in it are notified. */
+  /** People who have voted or booked in it are notified. Links whose label was its title get the new one. */
   rename(title: string): void {
     checkText('title', title);
     this.run(() => {
+      const before = this.title;
       this.#reportRename(undefined, this.#storedTitle, cleanTitle(title));
       this.context.catalogue.transact(catalogue => renameDocument(catalogue, this.documentId, title));
+      this.context.renamed({ documentId: this.documentId, before, after: this.title });
     });
   }
   /** Moves it to the app's trash. */
@@ -133,7 +137,10 @@ export abstract class DocumentHandle<Snapshot> {
   }
   #checkCreated(): void {
     if (!this.#entry.present && this.documentId !== this.context.firstPage)
-      throw new WorkspaceError('not-found', 'this document does not exist; a transaction that throws creates none');
+      throw new WorkspaceError(
+        'not-found',
+        'this document does not exist; a transaction that throws creates none',
+      );
   }
 
   /**

@@ -16,7 +16,8 @@ import {
   writtenTarget,
   type Definitions,
 } from '../../../workspace/text/syntax/link-targets.ts';
-import { hrefOfAddress, isAppHref, parseAddress, type HrefOf } from '../../links/address.ts';
+import { parseAddress } from '../../../workspace/text/address.ts';
+import { hrefOfAddress, isAppHref, type HrefOf } from '../../links/address.ts';
 import { formulaElement } from '../../technical/formula.ts';
 
 const elements: Readonly<Record<string, string>> = {

@@ -141,6 +141,8 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
   #setNote(card: OpId, text: string): void {
     const note = this.#note(card);
     if (text === note.read()) return;
+    // So that snapshots show the draft.
+    if (this.context.space.edits.transactions.isOpen) note.markAsText();
     this.context.textOf(note.id).setAround(text, write => {
       note.settle();
       write();

@@ -126,7 +126,11 @@ export class Note<Text extends NoteText = NoteText> {
     this.#merge(this.#stored);
     // Facts are what a note records about its merged values and copies. Checking for them first keeps a list
     // of thousands of cards from reading every text.
-    if (!this.#facts.present && this.page.text() !== '') this.#record(hashOf(''));
+    if (!this.#facts.present && this.page.text() !== '') this.markAsText();
+  }
+  /** A list of cards reads a note's text only if the note has a fact. */
+  markAsText(): void {
+    if (!this.#facts.present) this.#record(hashOf(''));
   }
 
   /** Adds a stored value that lost to a concurrent one. */

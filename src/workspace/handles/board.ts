@@ -132,12 +132,21 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
         }
         if (people !== undefined) this.#assign(id, people.map(cleanTitle));
       });
-      if (note === undefined) return;
-      const stored = this.#note(id);
-      if (note === stored.read()) return;
-      stored.settle();
-      this.context.space.textOf(stored.id).set(note);
-      stored.settle();
+      if (note !== undefined) this.#setNote(id, note);
+      const after = cleanTitle(title ?? storedTitle);
+      this.context.renamed({ documentId: this.documentId, key: keyOf(id), before: storedTitle, after });
+    });
+  }
+
+  #setNote(card: OpId, text: string): void {
+    const note = this.#note(card);
+    if (text === note.read()) return;
+    // So that snapshots show the draft.
+    if (this.context.space.edits.transactions.isOpen) note.markAsText();
+    this.context.textOf(note.id).setAround(text, write => {
+      note.settle();
+      write();
+      note.settle();
     });
   }
 

@@ -178,13 +178,11 @@ export class LocalMember {
       : epochRecord;
   }
   /**
-   * Peers discard their logs when they receive an epoch record that replaces theirs. If this tab then closed
-   * without having stored it, the new epoch would have no voter (AGREE26). A first record replaces no log,
-   * and is sent at once.
+   * Peers follow an epoch record as learners. If its signer then closed without having stored it, that epoch would
+   * have no voter, and the signer would follow its own record too (AGREE26).
    */
   #waitsForDisk({ accessHash, record }: SignedEpochRecord): boolean {
-    const isOwnTakeover = record.before > 0 && record.signer === toHex(this.#host.deviceKey);
-    return isOwnTakeover || accessHash !== undefined;
+    return record.signer === toHex(this.#host.deviceKey) || accessHash !== undefined;
   }
   #start(memberState: MemberState): void {
     const { random } = this.#context.config;

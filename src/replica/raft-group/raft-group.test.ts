@@ -291,6 +291,20 @@ test(
   },
 );
 
+test('[AGREE26] a founder that closes before its disk has the first epoch founds the group again', async () => {
+  const world = new Groups();
+  const [founder, other] = [await world.add({ isFounder: true }), await world.add()];
+  founder.diskFails = true;
+  world.pass(3000);
+  expect(other.group.view().epoch).toBe(0);
+  founder.kill();
+  founder.diskFails = false;
+  await founder.open();
+  world.until(() => other.group.view().decides);
+  book(other, 'first');
+  world.until(() => stateOf(other, 'first') === 'confirmed');
+});
+
 test('[AGREE26] a takeover on a full disk deposes nobody', { tags: 'rest' }, async () => {
   const { world, tabs } = await five();
   grown(world, tabs);

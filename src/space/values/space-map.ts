@@ -10,6 +10,7 @@ import { DocumentRegister } from '../../crdt/document/handles/registers.ts';
 import { counterKind, mapCode, registerKind } from '../../crdt/document/kinds.ts';
 import { immutable, type Storable, type Value } from '../../crdt/value.ts';
 import { generationAfter, newGeneration, writeCell, type Cell } from './cells.ts';
+import { withOwnBytes } from './own-bytes.ts';
 import type { PathBinding } from './path-binding.ts';
 import {
   containerOf,
@@ -80,7 +81,7 @@ export class SpaceMap extends DocumentMap {
     if (kind === 'register') return immutable(base);
     // An untagged value that another kind hides can still be read here.
     if (cell?.type === 'shared' && base === undefined) return immutable(cell.value);
-    return kind && (this.#snapshot.readAt(this.binding.view, key, slot) as Value);
+    return kind && withOwnBytes(this.#snapshot.readAt(this.binding.view, key, slot) as Value);
   }
 
   override set<T = Value>(key: string, value: Storable<T>): Edited {

@@ -158,7 +158,7 @@ export class TextSlots {
       // A version that was typed in parts may come back in parts. Lines and cells come back at their own positions.
       const isOnePlace =
         parts.every(part => new Set(part.map(({ id }) => this.#bornAt(id))).size <= 1) &&
-        !between(found[present] ?? []).some(isShown) &&
+        found.every(version => !between(version).some(isShown)) &&
         between(found.flat()).every(({ id }) => this.#bornAt(id) > since) &&
         [...own].every(cell => !members.has(cell) && !/[|\n]/.test(cell.text));
       if (!isOnePlace || !between(found.flat()).some(isShown)) continue;

@@ -190,11 +190,10 @@ test(
       const ends = end.kinds.filter(type => type === 'up' || type === 'refuse');
       const [outcome = 'waiting', ...more] = ends;
       if (more.length > 0) throw new Error(`ended twice: ${ends.join()}`);
-      // A changed `ready` counts as a frame; any other changed message ends the handshake.
-      if (changed && changedAt < 2 && outcome === 'up') throw new Error('up by a changed word');
+      if (changed && outcome === 'up') throw new Error('up by a changed word');
       outcomes[outcome]++;
     }
-    expect(honest.length).toBe(3);
+    expect(honest.length).toBe(2);
     expect(outcomes.up).toBeGreaterThan(runs / 10);
     expect(outcomes.refuse).toBeGreaterThan(runs / 10);
   },

@@ -104,7 +104,10 @@ test(
     ]);
     const invited = (await ana.space.locks.candidates()).find(one => one.invitedBy !== undefined);
 
+    cy.space.network.setOnline(false);
     await Promise.all([ana.locks(id => id !== invited?.deviceId), bo.follows()]);
+    cy.write(' Meanwhile.');
+    cy.space.network.setOnline(true);
     ana.write('After.');
     await bo.reads('After.');
     for (const { space } of [
@@ -117,8 +120,10 @@ test(
       expect(space.page.toString()).not.toContain('After.');
     }
 
-    // With a new link Cy goes on with the same copy, and what he wrote meanwhile comes along.
-    cy.write(' Meanwhile.');
+    expect(() => cy.write('No.')).toThrow(ReadOnly);
+    expect(ana.space.page.toString()).not.toContain('Meanwhile.');
+
+    // With a new link Cy goes on with the same copy, and what he wrote before he knew comes along.
     cy.link = ana.space.link;
     await cy.open();
     await cy.follows();

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
+import { utf8 } from '../base/bytes.ts';
+import { Writer } from '../base/codec.ts';
 import { nobleCrypto } from '../base/crypto.ts';
+import { catalogueIdOf } from '../base/ids.ts';
 import { fileMailboxKeysOf, mailboxKeysOf } from '../services/mailbox/keys.ts';
 import { VirtualDevice } from '../sim/year/device.ts';
 import { diskOf, mailboxesNamed, mailboxesOf } from '../sim/year/erasures.ts';
@@ -7,6 +10,7 @@ import { MemoryBlob } from '../sim/year/file-store.ts';
 import { editWith, fillWorkspace, markedIn, shownBy } from '../sim/year/marked-words.ts';
 import { openProgram, type Program } from '../sim/year/programs.ts';
 import { VirtualWorld } from '../sim/year/world.ts';
+import { hasPiece } from '../storage/file-store.ts';
 import { fileLinkOf } from './files/address.ts';
 import type { SpaceOptions } from './options.ts';
 
@@ -51,15 +55,17 @@ class Committee {
     space.page.insert(0, fileLinkOf(kept.name, kept.id));
     await this.world.sleep(10_000);
     space.files.get(deleted.id)!.delete();
-    const ofPage = await attach();
+    const [ofPage, ofCard] = [await attach(), await attach()];
     const page = workspace.create('page', this.word());
-    page.text.set(fileLinkOf('File', ofPage.id));
+    page.text.set(fileLinkOf('File', ofPage.id) + fileLinkOf('Also on the first page', kept.id));
     page.delete();
+    const board = workspace.create('board', 'Files');
+    board.deleteCard(board.addCard(board.addColumn('Open'), { title: 'File', note: fileLinkOf('File', ofCard.id) }));
     await this.world.sleep(10_000);
     const shown = markedIn(shownBy(ana));
     const gone = markedIn(await diskOf(ana.device)).filter(word => !shown.includes(word));
     expect(Math.min(shown.length, gone.length)).toBeGreaterThan(20);
-    return { shown, gone, fileOfPage: markedIn(ofPage.name)[0]! };
+    return { shown, gone };
   }
 }
 
@@ -77,15 +83,15 @@ test('[READER1] [READER2] [READER3] [READER5] [ERASE22] [ERASE23] [MAIL12] [MAIL
     const eli = await committee.join('Eli', ana.space.link);
     await eli.space.close();
     await committee.keepOnly(ana, bo);
-    const { shown, gone, fileOfPage } = await committee.fill(ana);
+    const { shown, gone } = await committee.fill(ana);
     expect(among(await committee.foundBy(bo), gone)).toEqual(gone);
 
     const removed = await committee.open(eli.device);
     const reader = await committee.join('Rita', ana.space.locks.link('read'));
     expect(await committee.foundBy(removed)).toEqual([]);
     expect(shownBy(reader)).toBe(shownBy(ana));
-    // Until an erasure, that file is still in the list.
-    expect(among(await committee.foundBy(reader), gone)).toEqual([fileOfPage]);
+    expect(among(await committee.foundBy(reader), gone)).toEqual([]);
+    expect(reader.space.files.list()).toHaveLength(1);
 
     // Bo's uploads stay behind while he is away.
     bo.space.page.insert(0, 'Bo ');
@@ -132,6 +138,44 @@ test(
       expect(ana.space.page.toString()).toMatch(/^Rita /);
       expect(shownBy(writer)).toBe(shownBy(ana));
       expect(among(await committee.foundBy(writer), gone)).toEqual(gone);
+    }),
+);
+
+test(
+  '[READER3] [READER4] [READER5] a reader gets a file that only the trash links to once its page is restored, and not before',
+  { tags: 'rest' },
+  () =>
+    story(async (committee, world) => {
+      const ana = await committee.join('Ana');
+      await committee.keepOnly(ana);
+      const [name, content] = [committee.word(), committee.word()];
+      const { id, size } = await ana.space.files.add(new MemoryBlob(utf8(content)), { name });
+      const page = ana.workspace.create('page', 'Page');
+      page.text.set(fileLinkOf('File', id));
+      await world.sleep(10_000);
+      page.delete();
+      const reader = await committee.join('Rita', ana.space.locks.link('read'));
+      // A newcomer's claim names the file's id above the floor.
+      const bo = await committee.join('Bo', ana.space.link);
+      await world.sleep(20_000);
+      expect(bo.space.files.get(id)?.status.local).toBe('here');
+      expect(reader.space.files.list()).toEqual([]);
+      const { node } = await reader.space.files.driver.start();
+      const entry = ana.space.files.driver.list;
+      node.setList(entry);
+      node.fetch(id, size, () => undefined);
+      await world.sleep(20_000);
+      expect(hasPiece(node.copies.records.get(id), 0)).toBe(false);
+      expect(among(await committee.foundBy(reader), [name, content])).toEqual([]);
+
+      await Promise.all([reader.space.close(), bo.space.close()]);
+      ana.space.runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, ana.space.runtime.spaceId)).transact(catalogue => void catalogue.map('documents').map(page.id).set('removed', false));
+      await world.sleep(30_000);
+      await ana.space.close();
+      const { space } = await committee.open(reader.device);
+      await world.sleep(20_000);
+      expect(space.files.list().map(file => file.name)).toEqual([name]);
+      expect(await (await space.files.get(id)!.blob()).text()).toBe(content);
     }),
 );
 

@@ -30,6 +30,8 @@ export interface FilePorts {
   /** How much more the disk can take. */
   freeBytes(): number;
   isProtected(): boolean;
+  /** Whether readers must not get this file, although it is not deleted. */
+  isWithheld(id: FileId): boolean;
   /** Something that users see has changed. */
   changed(): void;
 }

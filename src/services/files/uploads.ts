@@ -29,8 +29,10 @@ export class Uploads {
   want(peer: FilePeer, { id, index, first, count }: Extract<FileMessage, { type: 'want' }>): void {
     const { link } = peer;
     const record = this.#copies.records.get(id);
+    const { list, ports } = this.#context;
     // A deleted file is kept for some weeks, for writers who restore it.
-    const isHidden = peer.device === undefined && this.#context.list.files.get(id)?.deletedMs !== undefined;
+    const isHidden =
+      peer.device === undefined && (list.files.get(id)?.deletedMs !== undefined || ports.isWithheld(id));
     if (isHidden || !hasPiece(record, index)) {
       this.#lack(peer, id, index);
       return;

@@ -171,6 +171,7 @@ export class FileWorld {
       },
       freeBytes: () => (disk.full === 'announced' ? 0 : Infinity),
       isProtected: () => this.#setup.unprotected?.includes(index) !== true,
+      isWithheld: () => false,
       changed: () => undefined,
     };
   }

@@ -63,6 +63,7 @@ export const idsIn = (documents: Pick<Documents, 'textIds' | 'documentIds'>): Do
   ...new Set([...documents.textIds(), ...documents.documentIds()]),
 ];
 
-/** The ids of pictures that a document may show. A file's id gives two of them. */
+/** The ids of pictures that a text may show. A file's id gives two of them. */
+export const mentionedIn = (text: string): string[] => text.match(/[0-9a-f]{32}/g) ?? [];
 export const mentionsIn = (documents: Pick<Documents, 'document' | 'text'>, id: DocumentId): string[] =>
-  contentsOf(documents, id).match(/[0-9a-f]{32}/g) ?? [];
+  mentionedIn(contentsOf(documents, id));

@@ -1,12 +1,16 @@
-/** Deleting a page or a card leaves its attached files in the list, since it can be restored (ERASE22). */
+/** Deleting a page or a card leaves its attached files in the list, since it can be restored (ERASE22, READER3). */
 import { nobleCrypto } from '../../base/crypto.ts';
 import { catalogueIdOf, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { fileListIdOf } from '../files/list-id.ts';
-import { contentsOf, idsIn, noteIdOf, treesOf } from './contents.ts';
+import { idsIn, mentionedIn, mentionsIn, noteIdOf, treesOf } from './contents.ts';
 
-/** The listed files that something in the trash links to, and nothing else does. */
-export function filesOfTrash(documents: ErasurePort['documents'], spaceId: SpaceId): string[] {
+/** The listed files that something in the trash links to, and nothing else does. `mentionsOf` may cache. */
+export function filesOfTrash(
+  documents: ErasurePort['documents'],
+  spaceId: SpaceId,
+  mentionsOf = (id: DocumentId): readonly string[] => mentionsIn(documents, id),
+): string[] {
   const listId = fileListIdOf(spaceId);
   const files = documents.document(listId).map('files').keys();
   if (files.length === 0) return [];
@@ -16,16 +20,18 @@ export function filesOfTrash(documents: ErasurePort['documents'], spaceId: Space
     entries.keys().flatMap(id => (entries.map(id).get('removed') === true ? id.slice(0, 16) : [])),
   );
   const ids = idsIn(documents).filter(id => id !== listId);
-  const notes = new Set(
-    ids.flatMap(id =>
-      treesOf(documents.document(id)).flatMap(([, tree]) =>
-        [...tree.walk('trash')].map(node => noteIdOf(id, node.id)),
-      ),
+  const nodes = ids.flatMap(id =>
+    treesOf(documents.document(id)).flatMap(([, tree]) =>
+      [...tree.walk('trash')].map(node => ({ noteId: noteIdOf(id, node.id), note: tree.get(node.id, 'note') })),
     ),
   );
+  const notes = new Set(nodes.map(({ noteId }) => noteId));
   const isInTrash = (id: DocumentId): boolean => removed.has(id.slice(0, 16)) || notes.has(id);
-  const linkedBy = (some: readonly DocumentId[]): Set<string> =>
-    new Set(some.flatMap(id => contentsOf(documents, id).match(/[0-9a-f]{64}/g) ?? []));
-  const [deleted, kept] = [linkedBy(ids.filter(isInTrash)), linkedBy(ids.filter(id => !isInTrash(id)))];
-  return files.filter(file => deleted.has(file) && !kept.has(file));
+  // A note is a value of its node until somebody edits it.
+  const storedNotes = nodes.flatMap(({ note }) => (typeof note === 'string' ? mentionedIn(note) : []));
+  const deleted = new Set([...ids.filter(isInTrash).flatMap(id => mentionsOf(id)), ...storedNotes]);
+  const kept = new Set(ids.flatMap(id => (isInTrash(id) ? [] : mentionsOf(id))));
+  const isIn = (mentions: Set<string>, file: string): boolean =>
+    mentions.has(file.slice(0, 32)) && mentions.has(file.slice(32));
+  return files.filter(file => isIn(deleted, file) && !isIn(kept, file));
 }

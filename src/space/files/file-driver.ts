@@ -11,6 +11,7 @@ import { isFileMessage, type LinkId, type Transport } from '../../net/transport.
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
 import type { FileStore } from '../../storage/file-store.ts';
 import { isolated, SpaceClosed } from '../edits.ts';
+import type { OmissionsSource } from '../readers/omissions.ts';
 import type { System } from '../runtime/platform.ts';
 import { FileFailure } from './failure.ts';
 import { readFileList, type NamedFileList } from './file-list.ts';
@@ -21,6 +22,7 @@ import type { Jobs } from '../runtime/jobs.ts';
 /** @internal */
 export interface FileHost {
   readonly driver: ReplicaDriver;
+  readonly runtime: OmissionsSource;
   readonly system: System;
   /** The jobs of the driver's current replica. */
   readonly jobs: () => Jobs;

@@ -7,6 +7,7 @@ import { dayMs } from '../../services/files/policy.ts';
 import type { FilePeer, FilePorts } from '../../services/files/ports.ts';
 import type { PeerStatus } from '../../replica/status.ts';
 import type { FileStore } from '../../storage/file-store.ts';
+import { withheldFiles } from '../readers/omissions.ts';
 import type { FileDriver } from './file-driver.ts';
 import type { NamedFileList } from './file-list.ts';
 import { writeClaims, writeDevice } from './claims.ts';
@@ -59,7 +60,7 @@ export class Running {
   }
 
   #portsOf(store: FileStore): FilePorts {
-    const { mesh, list, driver, isProtected, jobs, system } = this.#files.host;
+    const { mesh, list, driver, isProtected, jobs, runtime, system } = this.#files.host;
     return {
       clock: system.clock,
       random: system.random,
@@ -86,6 +87,7 @@ export class Running {
       },
       freeBytes: () => this.#freeBytes,
       isProtected,
+      isWithheld: id => withheldFiles(runtime)(id),
       changed: () => this.#files.changed(),
     };
   }

@@ -19,6 +19,7 @@ import { readFileList, type FileEntry } from '../files/file-list.ts';
 import type { Files } from '../files/files.ts';
 import { fileListIdOf, hasFiles } from '../files/list-id.ts';
 import type { Running } from '../files/running.ts';
+import { withheldFiles } from '../readers/omissions.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
 import type { FileLeftOut } from './mailbox.ts';
@@ -148,6 +149,8 @@ export class MailboxFiles {
     const { size } = this.#parts.listed;
     const fetched = await run(this.#parts.fetch([], isVisit));
     if (typeof fetched === 'string') return fetched;
+    // What is withheld from readers changes without a change of the list.
+    this.#files = undefined;
     if (this.#parts.listed.size !== size) this.#activeMs = this.#nowMs;
     this.#running ??= await this.#start().catch(ignoreExpected);
     await this.#listEarlier(isVisit);
@@ -204,7 +207,7 @@ export class MailboxFiles {
     return this.#nowMs >= (this.#retryAtMs.get(id) ?? 0);
   }
 
-  /** The files that are not deleted, the smallest first. */
+  /** The files that are neither deleted nor withheld from readers, who share this mailbox. The smallest first. */
   get #all() {
     if (this.#files !== undefined) return this.#files;
     const { document } = this.#list;
@@ -213,8 +216,10 @@ export class MailboxFiles {
       const [[id = ''], value] = [key.split('/'), map.get(key)];
       if (value instanceof Uint8Array) uploads.set(id, [...(uploads.get(id) ?? []), partIdsIn(value)]);
     }
+    const isWithheld = withheldFiles(this.#runtime);
     return (this.#files = [...readFileList(document, () => true).files.values()]
-      .flatMap(file => (file.deletedMs === undefined ? { ...file, uploads: uploads.get(file.id) ?? [] } : []))
+      .filter(({ id, deletedMs }) => deletedMs === undefined && !isWithheld(id))
+      .map(file => ({ ...file, uploads: uploads.get(file.id) ?? [] }))
       .sort((a, b) => a.size - b.size));
   }
   /** Undefined unless the host lists all parts of an upload. */

@@ -23,6 +23,7 @@ import { fileListIdOf } from '../files/list-id.ts';
 import { cellOf } from '../values/cells.ts';
 import { collectionKeys, isCollection, liveIds, partsOf } from '../values/collection-layout.ts';
 import { keyOf, remainingValue, slotOf } from '../values/slots.ts';
+import { hiddenName } from './omissions.ts';
 
 type Documents = Editor['documents'];
 
@@ -44,8 +45,8 @@ export interface Findings {
   readonly deleted: readonly DocumentId[];
 }
 
-/** It reads nothing of other documents, so the result holds until this one changes. */
-export function findHidden(documents: Documents, id: DocumentId, spaceId: SpaceId): Findings {
+/** It reads nothing of other documents, so the result holds until this one or `filesOfTrash` changes. */
+export function findHidden(documents: Documents, id: DocumentId, spaceId: SpaceId, filesOfTrash: readonly string[]): Findings {
   const document = documents.document(id);
   const hidden = [...marksIn(documents.text(id), ''), ...hiddenInMap(document, document.containers)];
   const deleted: DocumentId[] = [];
@@ -56,7 +57,7 @@ export function findHidden(documents: Documents, id: DocumentId, spaceId: SpaceI
       for (const map of document.containers.sortedChildren())
         hidden.push(...map.under(opKey(node)).map(one => dropped(document, one)));
     }
-  if (id === fileListIdOf(spaceId)) hidden.push(...deletedFilesIn(document));
+  if (id === fileListIdOf(spaceId)) hidden.push(...deletedFilesIn(document, filesOfTrash));
   if (id !== catalogueIdOf(nobleCrypto, spaceId)) return { hidden, deleted };
   const entries = document.map('documents');
   for (const key of new Set([firstPageIdOf(nobleCrypto, spaceId), ...entries.keys().filter(isId)])) {
@@ -100,7 +101,7 @@ export function blank(container: Container | undefined): void {
 }
 
 const nameOf = ({ id }: Container, ...more: string[]): string =>
-  JSON.stringify([pathOf(id), id.kind, ...more]);
+  hiddenName(pathOf(id), id.kind, ...more);
 
 function dropped(document: Document, container: Container): Hidden {
   const { id, parent } = container;
@@ -154,8 +155,8 @@ function deletedRecordsIn(document: Document, map: DocumentMap, container: Conta
 }
 
 /** Every map of the list has keys that begin with a file's id, which is the key to its contents. */
-function deletedFilesIn(list: Document): Hidden[] {
-  const deleted = new Set(list.map('deleted').keys());
+function deletedFilesIn(list: Document, filesOfTrash: readonly string[]): Hidden[] {
+  const deleted = new Set([...list.map('deleted').keys(), ...filesOfTrash]);
   return [...list.containers.sortedChildren()]
     .flatMap(map => [...map.sortedChildren()])
     .filter(({ id, edited }) => edited && deleted.has(id.key.split('/')[0] ?? ''))

@@ -19,7 +19,8 @@ import { LogReader } from '../reading/log-reader.ts';
 import { inSlices } from '../runtime/in-slices.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
-import { copyOf, readOmissions, Survey, writeOmissions, type Omissions } from './states.ts';
+import { readOmissions, writeOmissions, type Omissions } from './omissions.ts';
+import { copyOf, Survey } from './states.ts';
 
 /** In the floor's document: written after its first states. */
 const publishedKey = 'published';

@@ -4,66 +4,25 @@
  * is published again.
  */
 import { assert } from '../../base/assert.ts';
-import { concatBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
-import { nobleCrypto } from '../../base/crypto.ts';
 import type { DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
-import type { Document } from '../../crdt/document/document.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { Documents, type SavedDocuments } from '../../replica/documents/documents.ts';
 import { idsIn, mentionsIn } from '../erasure/contents.ts';
+import { filesOfTrash } from '../erasure/files-of-trash.ts';
 import type { Editor } from '../erasure/tidy.ts';
+import { fileListIdOf } from '../files/list-id.ts';
 import { hideCopies } from './copies.ts';
 import { findHidden, whollyHidden, type Findings, type Hidden } from './hidden.ts';
+import { keyedHash, nameOf, type Digest, type Omissions } from './omissions.ts';
 
 type Source = Editor['documents'];
 
-/** In hex: four bytes for the name of something hidden, and four for its content. */
-type Digest = string;
-const nameOf = (digest: Digest): string => digest.slice(0, 8);
 /** Stands for a document that is hidden as a whole. */
 const whole: Digest = '0'.repeat(16);
-/** One transaction holds these. */
-const digestsAtOnce = 32_768;
-
-/** By document id: what its published states leave out. Concurrent publications both count. */
-export type Omissions = ReadonlyMap<DocumentId, readonly Digest[]>;
-
-/** `index`: the document that the floor's hash names. Its keys are `DOCUMENT-ID NUMBER`. */
-export function readOmissions(index: Document): Omissions {
-  const omissions = new Map<DocumentId, Digest[]>();
-  for (const key of index.map('omitted').keys()) {
-    const id = key.split(' ')[0] as DocumentId;
-    const values = index.map('omitted').mvRegister(key).values();
-    const digests = values.flatMap(one =>
-      one instanceof Uint8Array ? (toHex(one).match(/.{16}/g) ?? []) : [],
-    );
-    omissions.set(id, [...(omissions.get(id) ?? []), ...digests]);
-  }
-  return omissions;
-}
-
-/** The transactions that record them. */
-export function writeOmissions(index: Document, omissions: Omissions): ((index: Document) => void)[] {
-  return [...omissions].flatMap(([id, digests]) => {
-    const edits: ((index: Document) => void)[] = [];
-    for (let at = 0; ; at++) {
-      const key = `${id} ${String(at)}`;
-      const some = digests.slice(at * digestsAtOnce, (at + 1) * digestsAtOnce);
-      if (some.length === 0 && !index.map('omitted').has(key)) return edits;
-      edits.push(
-        document =>
-          void document
-            .map('omitted')
-            .mvRegister(key)
-            .set(fromHex(some.join(''))),
-      );
-    }
-  });
-}
 
 interface Entry {
-  /** How many operations the id had then. */
-  readonly operations: number;
+  /** How many operations the id had then. For the list of files, also which were those of the trash. */
+  readonly version: string;
   readonly findings: Findings;
   digests?: readonly Digest[];
   mentions?: readonly string[];
@@ -72,7 +31,8 @@ interface Entry {
 /** What is hidden in some documents. Each is searched again only after it has changed. */
 export class Survey {
   readonly #spaceId: SpaceId;
-  /** The writers' storage key: readers get the digests too. */
+  readonly #listId: DocumentId;
+  /** The writers' storage key. */
   readonly #key: Uint8Array;
   readonly #entries = new Map<DocumentId, Entry>();
   readonly documents: Source;
@@ -80,13 +40,16 @@ export class Survey {
   constructor(documents: Source, spaceId: SpaceId, key: Uint8Array) {
     this.documents = documents;
     this.#spaceId = spaceId;
+    this.#listId = fileListIdOf(spaceId);
     this.#key = key;
   }
 
   /** For `inSlices`. It makes the other calls quick. */
   *prepare(): Generator<void, void> {
-    for (const id of idsIn(this.documents)) {
+    const hasFiles = this.documents.document(this.#listId).root.has('files');
+    for (const id of idsIn(this.documents).filter(one => one !== this.#listId)) {
       this.#digestsOf(id);
+      if (hasFiles) this.#mentionsOf(id);
       yield;
     }
   }
@@ -146,24 +109,28 @@ export class Survey {
       this.documents,
       this.#spaceId,
       id => this.#entryOf(id).findings,
-      id => (this.#entryOf(id).mentions ??= mentionsIn(this.documents, id)),
+      this.#mentionsOf,
     );
   }
+
+  readonly #mentionsOf = (id: DocumentId): readonly string[] =>
+    (this.#entryOf(id).mentions ??= mentionsIn(this.documents, id));
 
   #entryOf(id: DocumentId): Entry {
     const { documents } = this;
     const operations = sum(documents.document(id).version.values()) + operationsIn(documents.text(id));
+    const files = id === this.#listId ? filesOfTrash(documents, this.#spaceId, this.#mentionsOf) : [];
+    const version = [operations, ...files].join();
     const known = this.#entries.get(id);
-    if (known?.operations === operations) return known;
-    const entry = { operations, findings: findHidden(documents, id, this.#spaceId) };
+    if (known?.version === version) return known;
+    const entry = { version, findings: findHidden(documents, id, this.#spaceId, files) };
     this.#entries.set(id, entry);
     return entry;
   }
 
   #digestsOf(id: DocumentId): readonly Digest[] {
     const entry = this.#entryOf(id);
-    const hash = (text: string): string =>
-      toHex(nobleCrypto.sha256(concatBytes(this.#key, utf8(text))).subarray(0, 4));
+    const hash = (text: string): string => keyedHash(this.#key, text);
     entry.digests ??= entry.findings.hidden.map(({ name, content }) => hash(name) + hash(name + content));
     return entry.digests;
   }

@@ -15,6 +15,7 @@ export function useFiles(
     new Files({
       ...limits,
       driver,
+      runtime,
       system: platform,
       jobs: () => runtime.jobs,
       mesh: platform.network.mesh,

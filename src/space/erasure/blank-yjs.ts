@@ -3,35 +3,46 @@
  * by merging them, but the app and the always-on copy rewrite their logs for an erasure too, and neither has
  * Yjs. Every length stays, so the updates keep their structure and their positions in the lists.
  */
-import { concatBytes, utf8 } from '../../base/bytes.ts';
+import { concatBytes, toHex, utf8 } from '../../base/bytes.ts';
 import { decode, type Reader } from '../../base/codec.ts';
 import { opKey } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
+import { hiddenStructs, rangeAt, type ItemId, type Struct } from './yjs-structs.ts';
 
-/** Whether the item at this clock of this client is deleted. */
-type IsDeleted = (client: number, clock: number) => boolean;
-type Deletion = readonly [client: number, from: number, to: number];
+type IsDeleted = (id: ItemId) => boolean;
+type Deletion = Pick<Struct, 'client' | 'clock' | 'end'>;
+/** One for each item that holds or held a subdocument. */
+export type Subdocuments = readonly { readonly guid: string; readonly isRemoved: boolean }[];
 
+/** The structs that are no items. */
+const collected = 0;
+const skipped = 10;
 const space = 0x20;
 const anyDepthMax = 1000;
 /** A character for each length in UTF-8. */
 const blanks = ['', ' ', '\u00a0', '\u2002', '\u{e0020}'].map(utf8);
 
-/** The entries of the document's update lists, by their ids. Lists of anything else are left out. */
-export function blankYjs(document: Document): Map<string, Uint8Array> {
-  const deleted = new Map<number, Deletion[]>();
-  const updates = [...updatesIn(document)].filter(({ bytes }) => {
-    const read = decode(bytes, reader => new UpdateReader(bytes, reader, () => false).read());
-    for (const one of read.ok ? read.value : [])
-      if (deleted.get(one[0])?.push(one) === undefined) deleted.set(one[0], [one]);
-    return read.ok;
+/** What the document's update lists hold. Lists of anything else are left out. */
+export function readYjs(document: Document) {
+  const updates = [...updatesIn(document)].flatMap(update => {
+    const read = decode(update.bytes, reader => new UpdateReader(update.bytes, reader, () => false).read());
+    return read.ok ? { ...update, ...read.value } : [];
   });
-  const tests = new Map([...deleted].map(([client, ranges]) => [client, testOf(ranges)]));
+  const structs = updates.flatMap(update => update.structs);
+  const deletions = updates.flatMap(update => update.deletions);
+  const isDeleted = testOf([...deletions, ...hiddenStructs(structs, testOf(deletions))]);
+  const subdocuments: Subdocuments = updates
+    .flatMap(({ guids }) => guids)
+    .map(([guid, id]) => ({ guid, isRemoved: isDeleted(id) }));
+  return { updates, structs, isDeleted, subdocuments };
+}
+
+/** The entries of the document's update lists, by their ids. */
+export function blankYjs(document: Document): Map<string, Uint8Array> {
+  const { updates, isDeleted } = readYjs(document);
   const blanked = new Map<string, Uint8Array>();
   for (const { bytes, parts } of updates) {
-    decode(bytes, reader =>
-      new UpdateReader(bytes, reader, (client, clock) => tests.get(client)?.(clock) === true).read(),
-    );
+    decode(bytes, reader => new UpdateReader(bytes, reader, isDeleted).read());
     let at = 0;
     for (const { key, head, body } of parts)
       blanked.set(key, concatBytes(head, bytes.subarray(at, (at += body.length))));
@@ -58,19 +69,15 @@ function* updatesIn(document: Document) {
   }
 }
 
-/** A binary search over ranges that may overlap. */
-function testOf(ranges: Deletion[]): (clock: number) => boolean {
-  let end = 0;
-  const ends = ranges.sort((a, b) => a[1] - b[1]).map(([, , to]) => (end = Math.max(end, to)));
-  return clock => {
-    let [low, high] = [0, ranges.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((ranges[middle]?.[1] ?? 0) <= clock) low = middle + 1;
-      else high = middle;
-    }
-    return clock < (ends[low - 1] ?? 0);
-  };
+/** The ranges may overlap. */
+function testOf(deletions: readonly Deletion[]): IsDeleted {
+  const byClient = new Map<number, { readonly clock: number; readonly end: number }[]>();
+  for (const { client, clock, end } of deletions.toSorted((a, b) => a.clock - b.clock)) {
+    const ranges = byClient.get(client) ?? [];
+    ranges.push({ clock, end: Math.max(end, ranges.at(-1)?.end ?? 0) });
+    byClient.set(client, ranges);
+  }
+  return ([client, clock]) => rangeAt(clock, byClient.get(client)) !== undefined;
 }
 
 /** Follows `readClientsStructRefs` of Yjs and `readAny` of lib0, and blanks `bytes` in place. */
@@ -78,6 +85,8 @@ class UpdateReader {
   readonly #bytes: Uint8Array;
   readonly #reader: Reader;
   readonly #isDeleted: IsDeleted;
+  readonly #structs: Struct[] = [];
+  readonly #guids: (readonly [guid: string, id: ItemId])[] = [];
   #client = 0;
   #clock = 0;
 
@@ -87,8 +96,7 @@ class UpdateReader {
     this.#isDeleted = isDeleted;
   }
 
-  /** Returns the update's delete set. */
-  read(): Deletion[] {
+  read() {
     const reader = this.#reader;
     this.#repeat(() => {
       const structs = reader.varUint(reader.left);
@@ -99,11 +107,11 @@ class UpdateReader {
     this.#repeat(() => {
       const client = reader.varUint();
       this.#repeat(() => {
-        const from = reader.varUint();
-        deletions.push([client, from, from + reader.varUint()]);
+        const clock = reader.varUint();
+        deletions.push({ client, clock, end: clock + reader.varUint() });
       });
     });
-    return deletions;
+    return { structs: this.#structs, guids: this.#guids, deletions };
   }
 
   #repeat(read: () => unknown, count = this.#reader.varUint(this.#reader.left)): void {
@@ -115,26 +123,40 @@ class UpdateReader {
     return this.#bytes.subarray(at, at + length);
   }
   #isNextDeleted(): boolean {
-    return this.#isDeleted(this.#client, this.#clock++);
+    return this.#isDeleted([this.#client, this.#clock++]);
+  }
+
+  #id(): ItemId {
+    return [this.#reader.varUint(), this.#reader.varUint()];
   }
 
   #struct(): void {
     const reader = this.#reader;
     const info = reader.byte();
-    const [content, origins] = [info & 0x1f, (info >> 7) + ((info >> 6) & 1)];
-    const isItem = content !== 0 && content !== 10;
-    if (isItem) this.#repeat(() => reader.varUint(), 2 * origins);
-    if (isItem && origins === 0) {
-      // The parent's name or id, and the key in it.
-      if (reader.varUint() === 1) this.#field();
-      else this.#repeat(() => reader.varUint(), 2);
-      if ((info & 0x20) !== 0) this.#field();
-    }
+    const content = info & 0x1f;
+    const clock = this.#clock;
+    const isItem = content !== collected && content !== skipped;
+    const position = isItem ? this.#position(info) : {};
     if (isItem && content !== 1) this.#content(content);
     else this.#clock += reader.varUint();
+    if (content !== skipped) this.#structs.push({ client: this.#client, clock, end: this.#clock, ...position });
+  }
+
+  #position(info: number): Partial<Struct> {
+    const left = (info & 0x80) === 0 ? undefined : this.#id();
+    const right = (info & 0x40) === 0 ? undefined : this.#id();
+    if (left ?? right) return { left, right };
+    const parent = this.#reader.varUint() === 1 ? toHex(this.#field()) : this.#id();
+    if ((info & 0x20) === 0) return { parent };
+    const field = this.#field();
+    const key = toHex(field);
+    // Only a key's first entry names it. While its map exists, a later `set` takes the key from there.
+    this.#fill(field, typeof parent === 'object' && this.#isDeleted(parent));
+    return { parent, key };
   }
 
   #content(content: number): void {
+    const id: ItemId = [this.#client, this.#clock];
     switch (content) {
       case 2:
         this.#repeat(() => this.#json());
@@ -149,20 +171,19 @@ class UpdateReader {
         this.#json();
         break;
       case 6: // a format
-        this.#field();
+        this.#fill(this.#field(), this.#isDeleted(id));
         this.#json();
         break;
       case 7: // a type; XML elements and hooks have a name
-        if ([3, 5].includes(this.#reader.varUint())) this.#field();
+        if ([3, 5].includes(this.#reader.varUint())) this.#fill(this.#field(), this.#isDeleted(id));
         this.#clock++;
         break;
       case 8:
         this.#repeat(() => this.#any(this.#isNextDeleted()));
         break;
-      case 9: // a subdocument
-        this.#field();
-        this.#any(false);
-        this.#clock++;
+      case 9: // a subdocument; its guid stays, by which the next erasure finds late edits of it
+        this.#guids.push([this.#reader.varString(this.#reader.left), id]);
+        this.#any(this.#isNextDeleted());
         break;
       default:
         this.#reader.fail('unknown content');

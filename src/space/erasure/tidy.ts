@@ -24,6 +24,7 @@ import { filesOfTrash } from './files-of-trash.ts';
 import { tidyCollections } from './tidy-collections.ts';
 import { emptyMap, tidyGenerations } from './tidy-generations.ts';
 import { tidyGuests } from './tidy-guests.ts';
+import { tidySubdocuments } from './yjs-subdocuments.ts';
 
 /** `lock`: the kind of `noticeEntryIds`. The first page has no stored kind. */
 const erasableKinds: readonly unknown[] = [...knownKinds, 'lock', undefined];
@@ -88,6 +89,7 @@ export function tidy(editor: Editor, spaceId: SpaceId): void {
     tidyGenerations(editor, id, documents.document(id).containers);
     tidyValues(editor, id, documents.document(id).containers);
   }
+  tidySubdocuments(editor, spaceId);
   tidyPictures(editor);
 }
 

@@ -7,9 +7,11 @@ import { assert } from '../../base/assert.ts';
 import type { DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { Documents, type SavedDocuments } from '../../replica/documents/documents.ts';
+import { readYjs, type Subdocuments } from '../erasure/blank-yjs.ts';
 import { idsIn, mentionsIn } from '../erasure/contents.ts';
 import { filesOfTrash } from '../erasure/files-of-trash.ts';
 import type { Editor } from '../erasure/tidy.ts';
+import { removedSubdocuments } from '../erasure/yjs-subdocuments.ts';
 import { fileListIdOf } from '../files/list-id.ts';
 import { hideCopies } from './copies.ts';
 import { findHidden, whollyHidden, type Findings, type Hidden } from './hidden.ts';
@@ -26,6 +28,7 @@ interface Entry {
   readonly findings: Findings;
   digests?: readonly Digest[];
   mentions?: readonly string[];
+  subdocuments?: Subdocuments;
 }
 
 /** What is hidden in some documents. Each is searched again only after it has changed. */
@@ -105,12 +108,10 @@ export class Survey {
   }
 
   #whollyHidden(): Set<DocumentId> {
-    return whollyHidden(
-      this.documents,
-      this.#spaceId,
-      id => this.#entryOf(id).findings,
-      this.#mentionsOf,
-    );
+    const { documents } = this;
+    const subdocuments = removedSubdocuments(documents, this.#spaceId, id => (this.#entryOf(id).subdocuments ??= readYjs(documents.document(id)).subdocuments));
+    const others = whollyHidden(documents, this.#spaceId, id => this.#entryOf(id).findings, this.#mentionsOf);
+    return new Set([...others, ...subdocuments]);
   }
 
   readonly #mentionsOf = (id: DocumentId): readonly string[] =>

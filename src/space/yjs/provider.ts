@@ -3,9 +3,12 @@ import { checkKnown } from '../../base/arguments.ts';
 import { Awareness } from 'y-protocols/awareness';
 import type { Doc } from 'yjs';
 import { utf8 } from '../../base/bytes.ts';
+import { SpaceClosed } from '../edits.ts';
+import { ReadOnly } from '../read-only.ts';
 import type { Space } from '../space.ts';
 import type { SpaceStatus } from '../status.ts';
 import { shareAwareness } from './awareness.ts';
+import { roomDocumentOf, roomMap, subdocumentOf } from './names.ts';
 import { StoredDoc } from './stored-doc.ts';
 import { namedDocumentIdOf } from '../names.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
@@ -89,13 +92,14 @@ export class PeerloomProvider {
   #synced = false;
   #connected = false;
   #mustReopen = false;
+  #isNamed = false;
   #isRemoved = false;
   #isDestroyed = false;
 
   constructor(roomName: string, doc: Doc, options: ProviderOptions) {
     checkArguments(roomName, doc, options);
     const { space, awareness, batchMs = 0 } = options;
-    const name = `yjs/${roomName}`;
+    const name = roomDocumentOf(roomName);
     this.roomName = roomName;
     this.doc = doc;
     this.#space = space;
@@ -103,7 +107,7 @@ export class PeerloomProvider {
     this.#stored = new StoredDoc(doc, space.document(name), {
       origin: this,
       isProvider: origin => origin instanceof PeerloomProvider && origin.#space === space,
-      subdocument: guid => space.document(`yjs-subdoc/${JSON.stringify([roomName, guid])}`),
+      subdocument: guid => space.document(subdocumentOf(roomName, guid)),
       cacheOf: document => {
         const { replica, spaceId } = space.runtime;
         const id = namedDocumentIdOf(nobleCrypto, spaceId, document.name);
@@ -116,6 +120,7 @@ export class PeerloomProvider {
       failed: error => this.#fail(error),
     });
     this.#stored.load();
+    queueMicrotask(() => this.#isDestroyed || this.#storeName());
 
     this.awareness = awareness ?? new Awareness(doc);
     doc.on('destroy', this.destroy);
@@ -164,6 +169,21 @@ export class PeerloomProvider {
     const due = [...this.#unflushed];
     this.#unflushed.clear();
     for (const stored of due) stored.flush();
+    if (due.length > 0) this.#storeName();
+  }
+
+  /** Once the room has content. Versions up to 1.5 did not store it. */
+  #storeName(): void {
+    const space = this.#space;
+    if (this.#isNamed || this.doc.store.clients.size === 0) return;
+    try {
+      const room = space.document(roomDocumentOf(this.roomName)).map(roomMap);
+      if (!room.has('name')) room.set('name', this.roomName);
+      this.#isNamed = true;
+    } catch (error) {
+      // A writer will store it.
+      if (!(error instanceof ReadOnly || error instanceof SpaceClosed)) this.#fail(error);
+    }
   }
 
   /** Stores the gathered edits and stops. Closing the space or destroying `doc` does this too. */

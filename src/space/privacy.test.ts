@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { utf8 } from '../base/bytes.ts';
 import { Writer } from '../base/codec.ts';
 import { nobleCrypto } from '../base/crypto.ts';
-import { catalogueIdOf } from '../base/ids.ts';
+import { Writer } from '../base/codec.ts';
 import { fileMailboxKeysOf, mailboxKeysOf } from '../services/mailbox/keys.ts';
 import { VirtualDevice } from '../sim/year/device.ts';
 import { diskOf, mailboxesNamed, mailboxesOf } from '../sim/year/erasures.ts';
@@ -249,5 +249,39 @@ test(
         });
         expect(await committee.foundBy(person)).toEqual([]);
       }
+    }),
+);
+
+test(
+  '[ERASE4] an erasure removes the amounts of deleted counters, which then count from 0',
+  { tags: 'rest' },
+  () =>
+    story(async (committee, world) => {
+      const ana = await committee.join('Ana');
+      const bo = await committee.join('Bo', ana.space.link);
+      const club = ({ space }: Person) => space.document('club').map('accounts');
+      const amounts = [987_655_321_000, 987_656_321_000, 987_657_321_000] as const;
+      const amountsOn = async ({ space }: Person) => {
+        const { batches } = await space.runtime.platform.disk.load();
+        const disk = Buffer.concat(batches.map(({ bytes }) => bytes));
+        return amounts.filter(amount => disk.includes(Buffer.from(new Writer().varUint(amount).finish())));
+      };
+      club(ana).counter('deleted').add(amounts[0]);
+      club(ana).map('nested').counter('debt').add(-amounts[1]);
+      club(ana).gCounter('grown').increment(amounts[2]);
+      club(ana).counter('kept').add(7);
+      await world.sleep(10_000);
+      bo.space.network.setOnline(false);
+      club(bo).counter('kept').add(1);
+      club(bo).counter('deleted').add(5);
+      for (const key of ['deleted', 'nested', 'grown']) club(ana).delete(key);
+      expect(await amountsOn(ana)).toEqual(amounts);
+      expect(await ana.space.locks.eraseHistory('Ana')).toEqual({ ok: true });
+      bo.space.network.setOnline(true);
+      await world.sleep(30_000);
+      club(bo).counter('deleted').add(2);
+      await world.sleep(10_000);
+      for (const person of [ana, bo])
+        expect([club(person).toJSON(), await amountsOn(person)]).toEqual([{ deleted: 2, kept: 8 }, []]);
     }),
 );

@@ -3,9 +3,11 @@
  * to them still applies: a comment's anchor, a vote, or an edit by somebody who was offline.
  */
 import { compareOpIds, opKey, type OpId } from '../../crdt/context.ts';
+import type { ClearableCounterOp } from '../../crdt/counters/clearable-counter.ts';
+import { Tally } from '../../crdt/counters/tally.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { mapCode, registerKind } from '../../crdt/document/kinds.ts';
+import { counterKind, gCounterKind, mapCode, registerKind } from '../../crdt/document/kinds.ts';
 import { pathOf, type ContainerId, type EditEntry } from '../../crdt/document/messages.ts';
 import { List } from '../../crdt/list/list.ts';
 import type { ListOp } from '../../crdt/list/messages.ts';
@@ -26,11 +28,27 @@ import { cellOf } from '../values/cells.ts';
 import { remainingValue } from '../values/slots.ts';
 import { blankYjs } from './blank-yjs.ts';
 import { hashOf, isSame, isShown, shownMarksOf } from './contents.ts';
+import { editsOf } from './offer.ts';
 import { documentChange, textChange, type Change } from './operations.ts';
 import { noteHashesOf } from './tidy.ts';
 
 /** A surrogate pair stays one, so that the same operations are valid around it. */
 const blankCharacter = (character: string): string => (character.length === 1 ? ' ' : '\u{e0020}');
+
+/** Every amount becomes 1. A clear names the sums of those, or it would swallow later counts. */
+function counterOp(tally: Tally, op: ClearableCounterOp): ClearableCounterOp {
+  if (op.type !== 'clear') {
+    const blank = { type: 'increment', id: op.id, amount: 1 } as const;
+    tally.apply([blank]);
+    return blank;
+  }
+  const seen = op.seen.map(({ replicaId }) => {
+    const { increments, decrements } = tally.shareOf(replicaId);
+    // A clear without sums is malformed.
+    return { replicaId, increments: decrements > 0 ? increments : Math.max(1, increments), decrements };
+  });
+  return { ...op, seen };
+}
 
 /** `listed`: an entry of the catalogue. `space`: the catalogue itself, the first page or the list of files. */
 export type Owner = 'listed' | 'space' | 'program';
@@ -49,16 +67,20 @@ export class Blanker {
   readonly #marks = new Map<Text, Set<string>>();
   /** By an addition to an OR-Set: its author's earlier addition of that value, which it has replaced. */
   readonly #replaced = new Map<string, OpId>();
+  /** What the new generation counts in each deleted counter, so far. */
+  readonly #tallies = new Map<Container, Tally>();
 
-  /** `all`: also the changes that need not be carried. */
-  constructor(text: Text, document: Document, all: readonly Change[], owner: Owner) {
+  /** `known`: the changes that the new generation has. `lacking`: those to blank. */
+  constructor(text: Text, document: Document, known: readonly Change[], lacking: readonly Change[], owner: Owner) {
     this.#text = text;
     this.#document = document;
     this.#yjs = blankYjs(document);
     this.#erasesKeys = owner === 'program';
     this.#noteHashes = owner === 'listed' ? noteHashesOf(document) : undefined;
+    for (const { container, ops } of editsOf(known))
+      this.#tallyOf(container)?.apply((ops as readonly ClearableCounterOp[]).filter(op => op.type !== 'clear'));
     const [last, dead] = [new Map<string, OpId>(), new Set<string>()];
-    for (const change of all)
+    for (const change of [...known, ...lacking])
       for (const entry of change.type === 'document' ? change.batch.entries : []) {
         if (entry.type !== 'edit' || !(this.#leafOf(entry.container) instanceof ORSet)) continue;
         for (const op of entry.ops as readonly ORSetOp[]) {
@@ -116,6 +138,15 @@ export class Blanker {
     return this.#find(id)?.leaf(this.#document.context);
   }
 
+  /** Undefined unless it is a counter that a program has deleted. */
+  #tallyOf(id: ContainerId): Tally | undefined {
+    const isCounter = id.kind === counterKind.code || id.kind === gCounterKind.code;
+    const counter = isCounter && this.#erasesKeys ? this.#find(id) : undefined;
+    if (counter?.present !== false) return undefined;
+    if (!this.#tallies.has(counter)) this.#tallies.set(counter, new Tally());
+    return this.#tallies.get(counter);
+  }
+
   /** A stored object loses the fields that were overwritten one by one. */
   #registerOp(id: ContainerId, op: MVSetOp): MVSetOp {
     const register = this.#find(id);
@@ -134,6 +165,8 @@ export class Blanker {
       return (ops as readonly TwoPhaseSetOp[]).map(op =>
         leaf.has(op.value) ? op : { ...op, value: erasedNameOf(op.value) },
       );
+    const tally = this.#tallyOf(container);
+    if (tally !== undefined) return (ops as readonly ClearableCounterOp[]).map(op => counterOp(tally, op));
     // Deleting its key cannot empty it.
     if (leaf instanceof GSet && this.#erasesKeys && this.#find(container)?.present === false)
       return (ops as readonly GSetOp[]).map(op => ({ ...op, value: null }));

@@ -212,7 +212,8 @@ export class Conversion {
       const blanker = new Blanker(
         merged.text(id),
         merged.document(id),
-        [...known, ...changes],
+        known,
+        changes,
         this.#ownerOf(id, catalogueId),
       );
       const blanked: Change[] = [];

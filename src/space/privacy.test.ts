@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { utf8 } from '../base/bytes.ts';
 import { Writer } from '../base/codec.ts';
 import { nobleCrypto } from '../base/crypto.ts';
-import { Writer } from '../base/codec.ts';
+import { catalogueIdOf } from '../base/ids.ts';
 import { fileMailboxKeysOf, mailboxKeysOf } from '../services/mailbox/keys.ts';
 import { VirtualDevice } from '../sim/year/device.ts';
 import { diskOf, mailboxesNamed, mailboxesOf } from '../sim/year/erasures.ts';
@@ -60,7 +60,9 @@ class Committee {
     page.text.set(fileLinkOf('File', ofPage.id) + fileLinkOf('Also on the first page', kept.id));
     page.delete();
     const board = workspace.create('board', 'Files');
-    board.deleteCard(board.addCard(board.addColumn('Open'), { title: 'File', note: fileLinkOf('File', ofCard.id) }));
+    board.deleteCard(
+      board.addCard(board.addColumn('Open'), { title: 'File', note: fileLinkOf('File', ofCard.id) }),
+    );
     await this.world.sleep(10_000);
     const shown = markedIn(shownBy(ana));
     const gone = markedIn(await diskOf(ana.device)).filter(word => !shown.includes(word));
@@ -169,7 +171,9 @@ test(
       expect(among(await committee.foundBy(reader), [name, content])).toEqual([]);
 
       await Promise.all([reader.space.close(), bo.space.close()]);
-      ana.space.runtime.documents.valuesOf(catalogueIdOf(nobleCrypto, ana.space.runtime.spaceId)).transact(catalogue => void catalogue.map('documents').map(page.id).set('removed', false));
+      ana.space.runtime.documents
+        .valuesOf(catalogueIdOf(nobleCrypto, ana.space.runtime.spaceId))
+        .transact(catalogue => void catalogue.map('documents').map(page.id).set('removed', false));
       await world.sleep(30_000);
       await ana.space.close();
       const { space } = await committee.open(reader.device);

@@ -139,7 +139,8 @@ class UpdateReader {
     const position = isItem ? this.#position(info) : {};
     if (isItem && content !== 1) this.#content(content);
     else this.#clock += reader.varUint();
-    if (content !== skipped) this.#structs.push({ client: this.#client, clock, end: this.#clock, ...position });
+    if (content !== skipped)
+      this.#structs.push({ client: this.#client, clock, end: this.#clock, ...position });
   }
 
   #position(info: number): Partial<Struct> {

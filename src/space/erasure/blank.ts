@@ -71,14 +71,22 @@ export class Blanker {
   readonly #tallies = new Map<Container, Tally>();
 
   /** `known`: the changes that the new generation has. `lacking`: those to blank. */
-  constructor(text: Text, document: Document, known: readonly Change[], lacking: readonly Change[], owner: Owner) {
+  constructor(
+    text: Text,
+    document: Document,
+    known: readonly Change[],
+    lacking: readonly Change[],
+    owner: Owner,
+  ) {
     this.#text = text;
     this.#document = document;
     this.#yjs = blankYjs(document);
     this.#erasesKeys = owner === 'program';
     this.#noteHashes = owner === 'listed' ? noteHashesOf(document) : undefined;
     for (const { container, ops } of editsOf(known))
-      this.#tallyOf(container)?.apply((ops as readonly ClearableCounterOp[]).filter(op => op.type !== 'clear'));
+      this.#tallyOf(container)?.apply(
+        (ops as readonly ClearableCounterOp[]).filter(op => op.type !== 'clear'),
+      );
     const [last, dead] = [new Map<string, OpId>(), new Set<string>()];
     for (const change of [...known, ...lacking])
       for (const entry of change.type === 'document' ? change.batch.entries : []) {

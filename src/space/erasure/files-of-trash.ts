@@ -22,7 +22,10 @@ export function filesOfTrash(
   const ids = idsIn(documents).filter(id => id !== listId);
   const nodes = ids.flatMap(id =>
     treesOf(documents.document(id)).flatMap(([, tree]) =>
-      [...tree.walk('trash')].map(node => ({ noteId: noteIdOf(id, node.id), note: tree.get(node.id, 'note') })),
+      [...tree.walk('trash')].map(node => ({
+        noteId: noteIdOf(id, node.id),
+        note: tree.get(node.id, 'note'),
+      })),
     ),
   );
   const notes = new Set(nodes.map(({ noteId }) => noteId));

@@ -23,7 +23,10 @@ export interface Struct {
 type Place = Pick<Struct, 'parent' | 'key'>;
 
 /** The last of the sorted `ranges` that begins at `clock` or before, if it reaches that far. */
-export function rangeAt<Range extends Pick<Struct, 'clock' | 'end'>>(clock: number, ranges: readonly Range[] = []): Range | undefined {
+export function rangeAt<Range extends Pick<Struct, 'clock' | 'end'>>(
+  clock: number,
+  ranges: readonly Range[] = [],
+): Range | undefined {
   const range = ranges[lastWhere(ranges.length, at => (ranges[at]?.clock ?? 0) <= clock)];
   return range !== undefined && clock < range.end ? range : undefined;
 }
@@ -54,7 +57,9 @@ export function hiddenStructs(stored: readonly Struct[], isDeleted: (id: ItemId)
   // Yjs holds back an item whose predecessors are missing, and then its rival shows.
   const isComplete =
     ordered.size === structs.length &&
-    structs.every(({ client, clock, right }) => (clock === 0 || find([client, clock - 1])) && (!right || find(right)));
+    structs.every(
+      ({ client, clock, right }) => (clock === 0 || find([client, clock - 1])) && (!right || find(right)),
+    );
   const entries = isComplete ? structs.filter(struct => places.get(struct)?.key !== undefined) : [];
   const hidden = losersOf(entries, struct => (struct.left ? find(struct.left) : undefined), places);
   for (const struct of ordered) {
@@ -93,7 +98,7 @@ function losersOf(
     const sorted = rivals.toSorted((a, b) => (a.left?.[1] ?? 0) - (b.left?.[1] ?? 0) || b.client - a.client);
     const children = groupBy(sorted, overwrittenBy);
     let last: Struct | undefined;
-    for (let next = children.get(undefined)?.[0]; next !== undefined; ) {
+    for (let next = children.get(undefined)?.[0]; next !== undefined;) {
       const { client, end } = next;
       last = next;
       // Within a struct, its own next item is a sibling too.

@@ -46,7 +46,12 @@ export interface Findings {
 }
 
 /** It reads nothing of other documents, so the result holds until this one or `filesOfTrash` changes. */
-export function findHidden(documents: Documents, id: DocumentId, spaceId: SpaceId, filesOfTrash: readonly string[]): Findings {
+export function findHidden(
+  documents: Documents,
+  id: DocumentId,
+  spaceId: SpaceId,
+  filesOfTrash: readonly string[],
+): Findings {
   const document = documents.document(id);
   const hidden = [...marksIn(documents.text(id), ''), ...hiddenInMap(document, document.containers)];
   const deleted: DocumentId[] = [];
@@ -100,8 +105,7 @@ export function blank(container: Container | undefined): void {
   for (const child of container?.sortedChildren() ?? []) blank(child);
 }
 
-const nameOf = ({ id }: Container, ...more: string[]): string =>
-  hiddenName(pathOf(id), id.kind, ...more);
+const nameOf = ({ id }: Container, ...more: string[]): string => hiddenName(pathOf(id), id.kind, ...more);
 
 function dropped(document: Document, container: Container): Hidden {
   const { id, parent } = container;

@@ -109,7 +109,11 @@ export class Survey {
 
   #whollyHidden(): Set<DocumentId> {
     const { documents } = this;
-    const subdocuments = removedSubdocuments(documents, this.#spaceId, id => (this.#entryOf(id).subdocuments ??= readYjs(documents.document(id)).subdocuments));
+    const subdocuments = removedSubdocuments(
+      documents,
+      this.#spaceId,
+      id => (this.#entryOf(id).subdocuments ??= readYjs(documents.document(id)).subdocuments),
+    );
     const others = whollyHidden(documents, this.#spaceId, id => this.#entryOf(id).findings, this.#mentionsOf);
     return new Set([...others, ...subdocuments]);
   }

@@ -104,7 +104,11 @@ test.each(Object.entries(hidings))(
     const [ana, bo] = [await network.open('Ana', options), await network.open('Bo', options)];
     const [anas, bos] = [docOf(ana, 1), docOf(bo, 2)];
     anas.getMap('map').set('nested', new YMap());
-    anas.getMap('pages').set('old', new Doc({ guid: 'moved' })).getText('text').insert(0, 'kept');
+    anas
+      .getMap('pages')
+      .set('old', new Doc({ guid: 'moved' }))
+      .getText('text')
+      .insert(0, 'kept');
     await Promise.resolve();
     anas.getMap('pages').delete('old');
     anas.getMap('pages').set('kept', new Doc({ guid: 'moved' }));
@@ -113,12 +117,19 @@ test.each(Object.entries(hidings))(
     await hide(anas, bos);
     network.heal();
     await network.sync(ana, bo);
-    const shownBy = (doc: Doc): unknown => [doc.getMap('map').toJSON(), loaded(doc, 'kept').getText('text').toJSON()];
+    const shownBy = (doc: Doc): unknown => [
+      doc.getMap('map').toJSON(),
+      loaded(doc, 'kept').getText('text').toJSON(),
+    ];
     const shown = [anas.getMap('map').toJSON(), 'kept'];
 
     expect(await ana.locks.lock({ name: 'Ana', stay: [bo.runtime.replica.deviceId] })).toEqual({ ok: true });
-    (await bo.runtime.locks.load()).receive(ana.runtime.replica.gate?.records.map(({ batch }) => batch.bytes) ?? []);
-    await expect.poll(() => [ana, bo].map(({ locks }) => locks.state.lock && !locks.state.isMoving), soon).toEqual([true, true]);
+    (await bo.runtime.locks.load()).receive(
+      ana.runtime.replica.gate?.records.map(({ batch }) => batch.bytes) ?? [],
+    );
+    await expect
+      .poll(() => [ana, bo].map(({ locks }) => locks.state.lock && !locks.state.isMoving), soon)
+      .toEqual([true, true]);
     const reader = await network.open('Reader', { link: ana.locks.link('read') ?? '' });
     const readers = docOf(reader);
     await expect.poll(() => readers.getMap('pages').has('kept'), soon).toBe(true);
@@ -136,19 +147,30 @@ test(
   async () => {
     const [ana, bo] = [await network.open('Ana', options), await network.open('Bo', options)];
     const [anas, bos] = [docOf(ana), docOf(bo)];
-    anas.getMap('pages').set('old', new Doc({ guid: 'moved' })).getText('text').insert(0, secret);
+    anas
+      .getMap('pages')
+      .set('old', new Doc({ guid: 'moved' }))
+      .getText('text')
+      .insert(0, secret);
     anas.getMap('map').set('key', 1);
     await expect.poll(() => bos.getMap('map').has('key'), soon).toBe(true);
     await network.sync(ana, bo);
     network.partition(['Bo']);
     bos.getMap('pages').delete('old');
-    bos.getMap('pages').set('new', new Doc({ guid: 'moved' })).getText('text').insert(3, 'away');
+    bos
+      .getMap('pages')
+      .set('new', new Doc({ guid: 'moved' }))
+      .getText('text')
+      .insert(3, 'away');
     bos.getMap('map').set('key', 2);
     anas.getMap('pages').delete('old');
     anas.getMap('map').delete('key');
     await eraseAndSync(network, ana, bo);
     for (const doc of [anas, bos, docOf(ana)])
-      expect([loaded(doc, 'new').getText('text').toJSON(), doc.getMap('map').toJSON()]).toEqual(['away', { key: 2 }]);
+      expect([loaded(doc, 'new').getText('text').toJSON(), doc.getMap('map').toJSON()]).toEqual([
+        'away',
+        { key: 2 },
+      ]);
   },
 );
 
@@ -186,7 +208,9 @@ test('[ERASE24] the items that count as deleted are those that Yjs deletes, afte
     const id = namedDocumentIdOf(nobleCrypto, space.runtime.spaceId, stored.name);
     const { isDeleted } = readYjs(space.runtime.replica.document(id));
     const items = [...merged.store.clients.values()].flat();
-    const wrong = items.filter(({ id: { client, clock }, length, deleted }) => isDeleted([client, clock + length - 1]) !== deleted);
+    const wrong = items.filter(
+      ({ id: { client, clock }, length, deleted }) => isDeleted([client, clock + length - 1]) !== deleted,
+    );
     expect(wrong.map(item => [seed, item.id])).toEqual([]);
   }
 });

@@ -104,7 +104,7 @@ export class CaretAnchor {
     const text = page.crdt();
     if (heldOf(view.state) !== undefined || text.length !== view.state.doc.length) return;
     for (const id of this.#lineBreaks.splice(0).flatMap(at => text.relativePosition(at, 1).id ?? []))
-      rejoinLineEnd(page, page.replicaId, id);
+      rejoinLineEnd(page, page, id);
     const id = this.#anchor;
     if (id === undefined || positionOfCharacter(text, id)?.isShown !== false) return;
     const { state } = view;

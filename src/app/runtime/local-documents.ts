@@ -70,6 +70,9 @@ export class LocalDocuments {
       get replicaId() {
         return driver.replica.replicaId;
       },
+      get delivered() {
+        return driver.replica.delivered;
+      },
       get isUnpacking() {
         return driver.replica.delivered.at(-1)?.pack !== undefined && !driver.replica.isBatching;
       },

@@ -12,6 +12,7 @@ import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
+import type { Replica } from '../../replica/replica.ts';
 import type { BoundText } from '../../space/codemirror/bound-text.ts';
 
 /** A batch that wrote on the page. */
@@ -96,6 +97,8 @@ export interface PageSession extends BoundText {
   readonly isFirstCopy?: boolean;
   /** The author of what is written here. */
   readonly replicaId?: ReplicaId;
+  /** The log, which says who had seen what. */
+  readonly delivered?: Replica['delivered'];
   /** For reading ids and marks. Its positions are not those of a preview. */
   crdt(): Text;
   /** Edits text and marks in one step. Subscribers are notified, unless the editor shows the changes itself. */

@@ -5,8 +5,10 @@
  * base, by walking back until everything left is a common ancestor.
  */
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
+import type { OpId } from '../../crdt/context.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { Deliveries } from '../../sync/delivery-order.ts';
+import { countersOf } from '../../sync/spot.ts';
 
 const parentsOf = ({ previous, dependencies }: Batch): readonly BatchId[] =>
   previous === undefined ? dependencies : [previous, ...dependencies];
@@ -68,6 +70,19 @@ export function windowOf(
 export function heldBatches(delivered: Deliveries): readonly Batch[] {
   const { heldFrom = 0, length } = delivered;
   return Array.from({ length: length - heldFrom }, (_, n) => delivered.at(heldFrom + n) as Batch);
+}
+
+/** Whether the author of `later` had `earlier` by then. False too if memory lacks a batch between them. */
+export function hadSeen(delivered: Deliveries, later: OpId, earlier: OpId): boolean {
+  const past = new Set<BatchId>();
+  for (const batch of heldBatches(delivered).toReversed()) {
+    const first = batch.body.type === 'operations' ? batch.body.firstCounter : Infinity;
+    const holds = ({ replicaId, counter }: OpId): boolean =>
+      replicaId === batch.replicaId && first <= counter && counter < first + countersOf(batch);
+    if (holds(earlier)) return past.has(batch.id);
+    if (holds(later) || past.has(batch.id)) for (const id of parentsOf(batch)) past.add(id);
+  }
+  return false;
 }
 
 function newBatches(

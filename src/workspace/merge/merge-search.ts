@@ -36,7 +36,7 @@ function rejoinLineEnds(session: MergeSession, window: Batches, typedLines: Type
   for (const [documentId, ops] of window.flatMap(batch => [...textOpsIn(batch, replica)]))
     for (const op of ops)
       if (op.type === 'insert' && op.text.includes('\n') && due.includes(documentId))
-        rejoinLineEnd(session.pageOf(documentId), replica.replicaId, idAt(op.id, op.text.indexOf('\n')));
+        rejoinLineEnd(session.pageOf(documentId), replica, idAt(op.id, op.text.indexOf('\n')));
 }
 
 export class MergeSearch {

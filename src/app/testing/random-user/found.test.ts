@@ -542,3 +542,18 @@ test(
     expect(await takeTurns(driver, [])).toMatch(/^ab x\n+\\\[c\]: d$/);
   },
 );
+
+test(
+  '[MERGE7] a break between two concurrent words stays if its author saw both',
+  { tags: 'rest' },
+  async () => {
+    const source = await merged('- ab \n\nEnd', [
+      [0, 'ab ‸', 'cd'],
+      [1, 'ab ‸', 'ef'],
+    ]);
+    const [device, first, second] = source.includes('cd ef') ? [0, 'cd', 'ef'] : [1, 'ef', 'cd'];
+    await act(driver.devices[device]!, `${first}‸`, '');
+    await driver.devices[device]!.paste('x\ny', 'text');
+    expect(await takeTurns(driver, [])).toBe(`- ab ${first}x\n- y ${second}\n\nEnd`);
+  },
+);

@@ -37,8 +37,6 @@ async function expectSeeds(seeds: readonly number[]): Promise<void> {
 
 /** The seeds that are known to end with a fault, each with that fault. No other seed may, and these must. */
 const knownFaults = new Map([
-  // A line break between two people's concurrent words at a line's end takes the later words back (MERGE7).
-  [440, 'order: я was before н'],
   // A backslash that a repair wrote is offered as a competing version.
   [627, 'syntax: στ υφс416 / \\[ц]: ч; views: export has "στυφс416/[ц]:ч" for "στυφс416/\\[ц]:ч"'],
   // Only the editor shows the marks of an empty heading in an item.

@@ -5,16 +5,19 @@
  * comes first, the text's author moves it back before it. Nobody else does, so the move cannot race with
  * further keys.
  */
-import type { ReplicaId } from '../../../base/ids.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import type { RunTree } from '../../../crdt/text/run-tree.ts';
 import { CHAIN, LEFT, ROOT } from '../../../crdt/text/runs.ts';
+import { hadSeen } from '../../../replica/log/concurrent-batches.ts';
+import type { Replica } from '../../../replica/replica.ts';
 import type { MergePage } from '../session.ts';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { isRow } from './layout.ts';
 import { positionOfCharacter } from '../../../space/tables/labels.ts';
 import { lineAt } from '../../../space/tables/syntax.ts';
 import { restoredAs } from '../characters.ts';
+
+type OwnLog = Partial<Pick<Replica, 'replicaId' | 'delivered'>>;
 
 /** How far back a line is searched. */
 const lineUnitsMax = 2000;
@@ -69,11 +72,11 @@ function* laterSiblingsOf(tree: RunTree, run: number, lineStart: number): Genera
 }
 
 /** Moves back this replica's text that the character `lineBreak` has cut from the end of its line. */
-export function rejoinLineEnd(page: MergePage, ownId: ReplicaId | undefined, lineBreak: OpId): void {
+export function rejoinLineEnd(page: MergePage, log: OwnLog, lineBreak: OpId): void {
   const text = page.crdt();
   const { tree } = text;
   const position = positionOfCharacter(text, restoredAs(text, lineBreak));
-  if (position?.isShown !== true || lineBreak.replicaId === ownId) return;
+  if (position?.isShown !== true || lineBreak.replicaId === log.replicaId) return;
   const before = text.slice(Math.max(0, position.at - lineUnitsMax), position.at);
   const lead = lineAt(before, before.length).text;
   if (isRow(lead)) return;
@@ -83,7 +86,10 @@ export function rejoinLineEnd(page: MergePage, ownId: ReplicaId | undefined, lin
     const endsLine = typed !== '' && from + typed.length <= to && !isRow(typed);
     // Text is moved behind the other person's text only if it begins with a space or punctuation of its own.
     const fits = fork === position.at || /^[ ,.;:]/.test(typed);
-    if (!endsLine || !fits || text.relativePosition(from, 1).id?.replicaId !== ownId) continue;
+    if (!endsLine || !fits || text.relativePosition(from, 1).id?.replicaId !== log.replicaId) continue;
+    // Whoever saw the words meant to break the line before them. A blank may be a later repair's.
+    const word = text.relativePosition(from + Math.max(0, typed.search(/\S/)), 1).id;
+    if (word && hadSeen(log.delivered ?? [], lineBreak, word)) continue;
     page.transact(edit => edit.relocate(from, from + typed.length, position.at));
     return;
   }

@@ -1,4 +1,5 @@
 /** A text by its lines. The editor passes CodeMirror's `Text`, which has this shape; a program need not install it. */
+import { lastWhere } from '../../../base/search.ts';
 
 export interface Line {
   /** From 1. */
@@ -26,15 +27,6 @@ export function linesOf(whole: string): Lines {
     if (found === undefined) throw new RangeError(`There is no line ${String(number)}.`);
     return found;
   };
-  const lineAt = (at: number): Line => {
-    let low = 1;
-    let high = all.length;
-    while (low < high) {
-      const middle = Math.floor((low + high) / 2);
-      if (line(middle).to < at) low = middle + 1;
-      else high = middle;
-    }
-    return line(low);
-  };
+  const lineAt = (at: number): Line => line(2 + lastWhere(all.length - 1, n => line(n + 1).to < at));
   return { lines: all.length, line, lineAt };
 }

@@ -322,8 +322,8 @@ function headerMark(node: SyntaxNode, { state, hide, mark, isTouched }: Context)
   }
   const opens = node.from === node.parent?.from;
   const space = opens ? (/^ */.exec(line.text.slice(node.to - line.from))?.[0].length ?? 0) : 0;
-  // An empty heading keeps its mark, which shows what it is.
-  if (opens && node.to + space === line.to) return;
+  // An empty heading keeps its mark, which shows what it is. In an item, the bullet does.
+  if (opens && node.to + space === line.to && node.parent?.parent?.name !== 'ListItem') return;
   if (!isTouched(node.to, node.to)) hide(node.from, node.to + space);
 }
 

@@ -557,3 +557,9 @@ test(
     expect(await takeTurns(driver, [])).toBe(`- ab ${first}x\n- y ${second}\n\nEnd`);
   },
 );
+
+test('an empty heading in an item shows no marks', { tags: 'rest' }, async () => {
+  driver = await openInPage(2, 'ab\n\n1. ### \n2. cd');
+  const { editor, reading } = await driver.devices[0]!.views();
+  expect(textsOn(editor)).toEqual(textsOn(reading));
+});

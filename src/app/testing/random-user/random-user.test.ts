@@ -39,8 +39,6 @@ async function expectSeeds(seeds: readonly number[]): Promise<void> {
 const knownFaults = new Map([
   // A backslash that a repair wrote is offered as a competing version.
   [627, 'syntax: στ υφс416 / \\[ц]: ч; views: export has "στυφс416/[ц]:ч" for "στυφс416/\\[ц]:ч"'],
-  // Only the editor shows the marks of an empty heading in an item.
-  [738, 'views: editor has "###" for "231"'],
   // Text is written where a line has moved away, and follows that line.
   [1170, 'order: φ was before т'],
   [1988, 'order: ς was before ь'],

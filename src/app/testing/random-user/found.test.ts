@@ -2,7 +2,9 @@
 import { afterEach, expect, test } from 'vitest';
 import type { Driver } from './driver.ts';
 import { openInPage } from './in-page.ts';
+import { reportOf, runStory } from './run-story.ts';
 import { textsOn } from './screen.ts';
+import type { Story as RandomStory } from './story.ts';
 import { act, takeTurns, type Turn } from './turns.ts';
 
 let driver: Driver;
@@ -562,4 +564,34 @@ test('an empty heading in an item shows no marks', { tags: 'rest' }, async () =>
   driver = await openInPage(2, 'ab\n\n1. ### \n2. cd');
   const { editor, reading } = await driver.devices[0]!.views();
   expect(textsOn(editor)).toEqual(textsOn(reading));
+});
+
+/** For a story that depends on when each repair runs. The model judges it. */
+async function expectSound(story: RandomStory): Promise<void> {
+  const outcome = await runStory(async (...args) => (driver = await openInPage(...args)), story);
+  expect(outcome.faults, reportOf(story, outcome)).toEqual([]);
+}
+
+test('[MERGE2] a backslash that a repair wrote is no competing version', { tags: 'rest' }, async () => {
+  await expectSound({
+    scope: 'all',
+    devices: 3,
+    hasPartitions: true,
+    steps: [
+      [19, 'caret', 47183, 'enter', 34, 700],
+      [4, 'caret', 89875, 'menu', 5663, 700],
+      [35, 'stay', 67305, 'clash', 1225, 100],
+      [46, 'stay', 91449, 'literal', 8991, 0],
+      [43, 'caret', 55702, 'enter', 6546, 700],
+      [13, 'stay', 97790, 'clash', 3502, 0],
+      [28, 'caret', 57730, 'delete', 2203, 0],
+      [4, 'caret', 27707, 'compose', 6532, 100],
+      [8, 'caret', 38587, 'review', 6909, 700],
+      [17, 'stay', 35827, 'slash', 6769, 700],
+      [36, 'stay', 88637, 'network', 261, 0],
+      [52, 'range', 27299, 'undo', 6468, 2000],
+      [18, 'range', 62316, 'replace', 3400, 2000],
+      [27, 'stay', 44705, 'number', 253, 100],
+    ],
+  });
 });

@@ -37,8 +37,6 @@ async function expectSeeds(seeds: readonly number[]): Promise<void> {
 
 /** The seeds that are known to end with a fault, each with that fault. No other seed may, and these must. */
 const knownFaults = new Map([
-  // A backslash that a repair wrote is offered as a competing version.
-  [627, 'syntax: στ υφс416 / \\[ц]: ч; views: export has "στυφс416/[ц]:ч" for "στυφс416/\\[ц]:ч"'],
   // Text is written where a line has moved away, and follows that line.
   [1170, 'order: φ was before т'],
   [1988, 'order: ς was before ь'],

@@ -73,8 +73,10 @@ function examine(
   const starts = hasDuplicate ? new Set<Char>() : lineStartsIn(chars, roles);
   const byId = new Map(chars.map(char => [char.id, char]));
   const typeOf = ({ id }: Char): string => roles.get(byId.get(id))?.type ?? '';
-  // A competing version includes its escapes and paired delimiters, but no markup that begins a block.
-  const isInline = (char: Char): boolean => !/prefix|rule|fence/.test(typeOf(char));
+  // A competing version includes its author's escapes and paired delimiters, but no markup that begins a block.
+  const isInline = (char: Char): boolean =>
+    !/prefix|rule|fence/.test(typeOf(char)) &&
+    !(char.text === '\\' && char.insertedBy?.isAutomatic === true && !isRestored(char));
   const inline = recent.filter(isInline);
   const marks = new Set(inline.filter(char => /^(?:open|close)$/.test(typeOf(char))));
   const inlineStarts = new Set(

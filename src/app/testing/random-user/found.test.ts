@@ -595,3 +595,27 @@ test('[MERGE2] a backslash that a repair wrote is no competing version', { tags:
     ],
   });
 });
+
+test(
+  '[MERGE8] text stays on the empty line that a moved line has left behind',
+  { tags: 'rest' },
+  async () => {
+    await expectSound({
+      scope: 'all',
+      devices: 2,
+      hasPartitions: true,
+      steps: [
+        [0, 'caret', 71759, 'enter', 2613, 700],
+        [33, 'caret', 50442, 'key', 159, 0],
+        [56, 'range', 27881, 'redo', 9069, 700],
+        [55, 'same', 37396, 'paste', 8500, 2000],
+        [6, 'stay', 44468, 'backspace', 6627, 0],
+        [32, 'stay', 26185, 'menu', 9237, 100],
+        [20, 'range', 72, 'word', 2792, 2000],
+        [48, 'cell', 63191, 'slash', 121, 0],
+        [31, 'same', 60387, 'key', 6123, 300],
+        [24, 'stay', 94782, 'word', 9879, 0],
+      ],
+    });
+  },
+);

@@ -38,7 +38,6 @@ async function expectSeeds(seeds: readonly number[]): Promise<void> {
 /** The seeds that are known to end with a fault, each with that fault. No other seed may, and these must. */
 const knownFaults = new Map([
   // Text is written where a line has moved away, and follows that line.
-  [1170, 'order: φ was before т'],
   [1988, 'order: ς was before ь'],
   // People cut a mention or their own brackets in two, and the model takes the rest for markup.
   [441, 'syntax: @everyone ryone αβ'],

@@ -111,7 +111,8 @@ class Follower {
       if (!own.has(char) && (isBack || isNeighbour || this.#claimed.has(char))) continue;
       // An undo reverts an edit, and so belongs where that was made.
       const edit = source && insertedBy && isUndo(insertedBy) ? deletionBy(source, insertedBy) : insertedBy;
-      const last = chars.findLast(({ isShown }) => isShown);
+      // Behind a line break, its author sees an empty line that nothing ties to the moved one.
+      const last = chars.findLast(one => one.isShown && !isBreak(this.#text, one));
       const isTypedOn = last?.at === char.at - 1 && last.id.replicaId === id.replicaId && !own.has(last);
       if (own.has(char) || edit === undefined || sawLine(edit) || (isTypedOn && !source)) chars.push(char);
     }

@@ -46,9 +46,9 @@ const moveLines =
     const { main } = state.selection;
     const { own, neighbour } = swap;
     // One of the two is written anew, which would strand a caret in it. Rewriting an empty line loses nothing.
-    const keepsOwn =
-      state.sliceDoc(neighbour.from, neighbour.to).trim() === '' ||
-      (hasRemoteCaret(state, own.from, own.to) && !hasRemoteCaret(state, neighbour.from, neighbour.to));
+    const isEmpty = ({ from, to }: TextSpan): boolean => state.sliceDoc(from, to).trim() === '';
+    const hasCaret = ({ from, to }: TextSpan): boolean => hasRemoteCaret(state, from, to);
+    const keepsOwn = isEmpty(neighbour) || (!isEmpty(own) && hasCaret(own) && !hasCaret(neighbour));
     const [moved, fixed] = keepsOwn ? [neighbour, own] : [own, neighbour];
     const text = isVerbatim(state, main) ? state.sliceDoc(moved.from, moved.to) : markdownIn(state, moved);
     const gap =

@@ -619,3 +619,22 @@ test(
     });
   },
 );
+
+test(
+  '[MERGE8] an empty line that moves with a caret in it takes no text along',
+  { tags: 'rest' },
+  async () => {
+    await expectSound({
+      scope: 'all',
+      devices: 4,
+      hasPartitions: true,
+      steps: [
+        [56, 'stay', 77797, 'network', 3112, 0],
+        [47, 'caret', 61149, 'copy', 878, 0],
+        [21, 'range', 46375, 'backspace', 190, 300],
+        [37, 'stay', 98153, 'key', 423, 100],
+        [40, 'range', 77932, 'paste', 6979, 100],
+      ],
+    });
+  },
+);

@@ -37,7 +37,7 @@ async function expectSeeds(seeds: readonly number[]): Promise<void> {
 
 /** The seeds that are known to end with a fault, each with that fault. No other seed may, and these must. */
 const knownFaults = new Map([
-  // Text is written where a line has moved away, and follows that line.
+  // Text rightly follows a moved line (MERGE8). The model misses that, since others had replaced all its letters.
   [1988, 'order: ς was before ь'],
   // People cut a mention or their own brackets in two, and the model takes the rest for markup.
   [441, 'syntax: @everyone ryone αβ'],

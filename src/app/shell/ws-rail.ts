@@ -9,7 +9,7 @@ import type { DocumentsView, ListedDocument } from '../documents/documents-contr
 import { RailTrash } from './rail-trash.ts';
 import { FoldersController, indentOf, type RailRow } from './folders-controller.ts';
 import { RowsController } from './rows-controller.ts';
-import { storedTitleOf, kinds, contentOf, iconOf } from '../documents/by-kind.ts';
+import { storedTitleOf, kinds, iconOf } from '../documents/by-kind.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { homeHref, settingsHref } from '../session/route.ts';
 import { EntranceController } from '../import/entrance.ts';
@@ -21,15 +21,11 @@ import { tell } from '../../ui/tell.ts';
 import { menuStrings } from '../../ui/menu-strings.ts';
 import { strings } from './strings.ts';
 import { styles } from './ws-rail.styles.ts';
-import '../../ui/ws-menu.ts';
-import './ws-other-spaces.ts';
-import './ws-search.ts';
 import type { MenuItem } from '../../ui/ws-menu.ts';
 import type { WsSearch } from './ws-search.ts';
 import { field, type StoredText } from '../../ui/field.ts';
 import { load } from '../chunks.ts';
 import { storedTitle } from '../../workspace/model/stored-title.ts';
-import { titleOf } from '../../workspace/model/titles.ts';
 import { openFiles } from './ws-files-item.ts';
 import { duplicate } from './duplicate.ts';
 import { frameStrings } from '../session/frame-strings.ts';
@@ -37,11 +33,13 @@ import { canHaveGuests, guestLinkStrings, openGuestLink } from '../documents/gue
 import { Following } from '../../ui/following.ts';
 import { guideHref } from '../session/guide-link.ts';
 import { holdTyping } from '../../ui/hold-typing.ts';
-import { keepChoice, storedPreference } from '../../ui/preferences.ts';
 import { RailWidth } from './rail-width.ts';
-
-/** The type of a dragged document, so that nothing else is taken for one. */
-const dragType = 'application/x-peerloom-document';
+import { RailDrag } from './rail-drag.ts';
+import { RailPins } from './rail-pins.ts';
+import { renameField, titleToEdit } from './rail-rename.ts';
+import '../../ui/ws-menu.ts';
+import './ws-other-spaces.ts';
+import './ws-search.ts';
 
 /** The browser follows the links; everything else that people do here is a command. */
 function groupOf(id: CommandId): string {
@@ -64,7 +62,6 @@ export class WsRail extends LitElement {
   /** On a phone the list is hidden until it is opened. */
   @property({ type: Boolean, reflect: true }) override hidden = false;
   @state() private renaming: DocumentId | undefined;
-  @state() private dropAt: RailRow | 'end' | undefined;
   @query('.rename') private renameInput!: HTMLInputElement | null;
   /** Search results are shown in place of the documents. */
   @state() private searching = false;
@@ -73,7 +70,6 @@ export class WsRail extends LitElement {
   @query('.folder') private folderInput!: HTMLInputElement;
   /** The document that has the focus, or had it last. Its row is always drawn, even when scrolled away. */
   @state() private reached: DocumentId | undefined;
-  #dragged: DocumentId | undefined;
   readonly #rows: RowsController = new RowsController(
     this,
     () => this.renderRoot.querySelector('.documents'),
@@ -83,6 +79,8 @@ export class WsRail extends LitElement {
   /** The open document, once its folders have been opened, and whether its row is still to be scrolled to. */
   #revealed: { readonly documentId: DocumentId; isScrolled: boolean } | undefined;
   readonly #folders = new FoldersController(this);
+  readonly #drag = new RailDrag(this, this.#folders, this.#rows);
+  readonly #pins = new RailPins(this);
   readonly #trash = (['deleted', 'emptied'] as const).map(list => new RailTrash(this, this.#folders, list));
   /** The title of the document in `renaming`. */
   #title: StoredText | undefined;
@@ -141,53 +139,6 @@ export class WsRail extends LitElement {
     this.renderRoot.querySelector('nav [aria-current]')?.scrollIntoView({ block: 'nearest' });
   }
 
-  /** Pins are this device's choice. */
-  get #pinnedKey(): string {
-    return `peerloom/pinned/${this.session?.spaceId ?? ''}`;
-  }
-  get #pinned(): string[] {
-    return storedPreference(this.#pinnedKey)?.match(/\w+/g) ?? [];
-  }
-  #pinItem({ documentId }: ListedDocument): MenuItem {
-    const pinned = this.#pinned;
-    const others = pinned.filter(id => id !== documentId);
-    const isPinned = others.length < pinned.length;
-    return {
-      label: isPinned ? strings.rail.unpin : strings.rail.pin,
-      group: menuStrings.arrange,
-      run: () => {
-        keepChoice(this.#pinnedKey, (isPinned ? others : [...others, documentId]).join(' '));
-        this.requestUpdate();
-      },
-    };
-  }
-  #pinnedList({ documents, current, atHome, atSettings }: DocumentsView): TemplateResult | typeof nothing {
-    const pinned = this.#pinned.flatMap(id => documents.find(({ documentId }) => documentId === id) ?? []);
-    if (pinned.length === 0 || this.searching) return nothing;
-    return html`<div class="head"><h2 id="pinned">${strings.rail.pinned}</h2></div>
-      <ul aria-labelledby="pinned">
-        ${pinned.map(document => {
-          const { kind, shown, href } = document;
-          const unseen = this.#newIn(document);
-          return html`<li>
-            <a
-              class="item"
-              href=${href}
-              title=${shown}
-              draggable="false"
-              aria-current=${document === current && !atHome && !atSettings ? 'true' : nothing}
-              @click=${() => tell(this, 'rail-left')}
-              >${icons[iconOf(kind)]}<span class="title">${shown}</span
-              >${unseen === undefined ? nothing : badge(unseen)}</a
-            >
-            <ws-menu label=${strings.rail.more(shown)} .items=${() => [this.#pinItem(document)]}
-              >${icons.more}</ws-menu
-            >
-          </li>`;
-        })}
-      </ul>`;
-  }
-
   focusCurrent(): void {
     this.renderRoot.querySelector<HTMLElement>('[aria-current], a')?.focus();
   }
@@ -205,11 +156,7 @@ export class WsRail extends LitElement {
     const { session } = this;
     const kind = this.view?.documents.find(one => one.documentId === documentId)?.kind;
     if (session === undefined || kind === undefined) return;
-    // A page has no items, so renaming one waits for nothing.
-    const content = kind === 'page' ? undefined : await contentOf(kind);
-    this.#title = content?.items
-      ? (await load.editing()).editingOf(session, documentId, content.items).title()
-      : storedTitle(session, { documentId });
+    this.#title = await titleToEdit(session, documentId, kind);
     this.renaming = documentId;
     await this.updateComplete;
     this.renameInput?.focus();
@@ -217,43 +164,12 @@ export class WsRail extends LitElement {
   }
 
   #renameField(document: ListedDocument): unknown {
-    const stored = this.#title;
-    if (stored === undefined) return nothing;
-    // A page without a title shows its first line, and keeps following it if that is not changed.
-    const { documentId, kind } = document;
-    const start = kind === 'page' ? (this.session?.pageOf(documentId).start(400) ?? '') : '';
-    const firstLine = start.trim() === '' ? '' : titleOf(start.split('\n'));
-    return field(
-      {
-        ...stored,
-        read: () => stored.read() || firstLine,
-        write: (text, typing) => {
-          const before = stored.read() || firstLine;
-          stored.write(text.trim() === firstLine ? '' : text, typing);
-          const after = stored.read() || firstLine;
-          const { session } = this;
-          // Other kinds of document do this themselves (editing.ts).
-          if (kind === 'page' && session !== undefined)
-            load
-              .relabel()
-              .then(
-                ({ titleChanged }) => titleChanged(session, { documentId }, before, after),
-                console.error,
-              );
-        },
-      },
-      {
-        label: strings.rail.documentName,
-        className: 'rename',
-        isRequired: true,
-        isCancellable: true,
-        left: () => {
-          if (this.renaming !== documentId) return;
-          this.renaming = undefined;
-          if (globalThis.document.activeElement === globalThis.document.body) void this.#focusOn(document);
-        },
-      },
-    );
+    if (this.session === undefined || this.#title === undefined) return nothing;
+    return renameField(this.session, document, this.#title, () => {
+      if (this.renaming !== document.documentId) return;
+      this.renaming = undefined;
+      if (globalThis.document.activeElement === globalThis.document.body) void this.#focusOn(document);
+    });
   }
 
   #actionsOn(document?: ListedDocument): CommandActions {
@@ -341,44 +257,12 @@ export class WsRail extends LitElement {
             },
           ]
         : [];
-    const items = this.#menu(document).toSpliced(-1, 0, ...forGuests, this.#pinItem(document));
+    const items = this.#menu(document).toSpliced(-1, 0, ...forGuests, this.#pins.menuItem(document));
     if (this.#isReader || !this.#folders.hasFolders) return items;
     return items.toSpliced(-1, 0, {
       ...this.#folders.moveItem(documentId, shown, this.#folders.rowOf(documentId)?.parent),
       group: menuStrings.arrange,
     });
-  }
-
-  // ── Dragging ───────────────────────────────────────────────────────────────────────────────────
-
-  #dragStart(event: DragEvent, { documentId, shown }: ListedDocument): void {
-    this.#dragged = documentId;
-    event.dataTransfer?.setData(dragType, documentId);
-    event.dataTransfer?.setData('text/plain', shown);
-  }
-  /** Over a folder it goes into that one; otherwise before the nearest document, in that one's folder. */
-  #dragOver(event: DragEvent): void {
-    if (this.#dragged === undefined && this.#folders.dragged === undefined) return;
-    event.preventDefault();
-    const key = (event.target as HTMLElement).closest<HTMLElement>('[data-folder]')?.dataset.folder;
-    const rows = this.#shown;
-    const over = key === undefined ? undefined : rows.find(({ folder }) => folder?.key === key);
-    this.dropAt = over ?? rows[this.#rows.at(event.clientY, rows.length)] ?? 'end';
-  }
-  #drop(event: DragEvent): void {
-    const [documentId, folder, { dropAt }] = [this.#dragged, this.#folders.dragged, this];
-    const what = documentId ?? folder?.id;
-    this.#dragEnd();
-    if (what === undefined || dropAt === undefined) return;
-    event.preventDefault();
-    const row = dropAt === 'end' ? undefined : dropAt;
-    this.#folders.move(what, row?.folder ?? row?.parent);
-    const before = row?.document?.documentId;
-    if (documentId !== undefined && row?.folder === undefined && before !== documentId)
-      tell(this, 'document-moved', { documentId, before });
-  }
-  #dragEnd(): void {
-    this.#dragged = this.#folders.dragged = this.dropAt = undefined;
   }
 
   // ── What is shown ──────────────────────────────────────────────────────────────────────────────
@@ -387,7 +271,7 @@ export class WsRail extends LitElement {
   #items({ current, atHome, atSettings }: DocumentsView): unknown {
     const withUnseen = this.#foldersWithUnseen();
     const rows = this.#shown;
-    const busy = [current.documentId, this.reached, this.renaming, this.#dragged];
+    const busy = [current.documentId, this.reached, this.renaming, this.#drag.document];
     const kept = rows.flatMap(({ document }, at) =>
       document && busy.includes(document.documentId) ? [at] : [],
     );
@@ -412,7 +296,7 @@ export class WsRail extends LitElement {
         const { document, folder, depth } = row;
         if (folder !== undefined)
           return html`<li
-            class=${row === this.dropAt ? 'drop-in' : ''}
+            class=${row === this.#drag.dropAt ? 'drop-in' : ''}
             data-folder=${folder.key}
             aria-level=${depth + 1}
             aria-posinset=${at + 1}
@@ -423,7 +307,7 @@ export class WsRail extends LitElement {
         const is = [
           shown === document.documentId,
           this.renaming === document.documentId,
-          row === this.dropAt,
+          row === this.#drag.dropAt,
         ];
         return guard([document, at, depth, rows.length, this.#newIn(document), this.withGuests, ...is], () =>
           this.#item(row, document, at, is[0] === true),
@@ -455,7 +339,7 @@ export class WsRail extends LitElement {
     if (this.renaming === documentId)
       return html`<li aria-posinset=${row + 1} aria-setsize=${count}>${this.#renameField(document)}</li>`;
     const unseen = this.#newIn(document);
-    const before = this.dropAt === railRow ? 'drop' : '';
+    const before = this.#drag.dropAt === railRow ? 'drop' : '';
     return html`<li
       class=${before}
       aria-level=${railRow.depth + 1}
@@ -474,7 +358,7 @@ export class WsRail extends LitElement {
         aria-keyshortcuts=${this.#isReader ? nothing : 'F2 Alt+ArrowUp Alt+ArrowDown Delete'}
         @click=${() => tell(this, 'rail-left')}
         @keydown=${(event: KeyboardEvent) => this.#key(event, document)}
-        @dragstart=${(event: DragEvent) => this.#dragStart(event, document)}
+        @dragstart=${(event: DragEvent) => this.#drag.start(event, document)}
         >${icons[iconOf(kind)]}<span class="title">${shown}</span
         >${this.withGuests.includes(documentId) ? html`<span role="img" title=${guestLinkStrings.has} aria-label=${guestLinkStrings.has}>${icons.share}</span>` : nothing}${unseen === undefined ? nothing : badge(unseen)}</a
       >
@@ -540,7 +424,7 @@ export class WsRail extends LitElement {
           ${this.#news.news && html`<ws-news .session=${this.session} .view=${view}></ws-news>`}
           ${this.review && this.#reviewButton(this.review)}
         </div>
-        ${this.#pinnedList(view)}
+        ${this.searching ? nothing : this.#pins.render(view, document => this.#newIn(document))}
         <div class="head" ?hidden=${this.searching}>
           <h2>${strings.rail.documents}</h2>
           <button
@@ -552,11 +436,11 @@ export class WsRail extends LitElement {
           </button>
         </div>
         <ul
-          class="documents ${this.dropAt === 'end' ? 'drop-end' : ''}"
+          class="documents ${this.#drag.dropAt === 'end' ? 'drop-end' : ''}"
           ?hidden=${this.searching}
-          @dragover=${(event: DragEvent) => this.#dragOver(event)}
-          @drop=${(event: DragEvent) => this.#drop(event)}
-          @dragend=${() => this.#dragEnd()}
+          @dragover=${(event: DragEvent) => this.#drag.over(event, this.#shown)}
+          @drop=${(event: DragEvent) => this.#drag.drop(event)}
+          @dragend=${() => this.#drag.end()}
         >
           ${this.#items(view)}
         </ul>

@@ -1,34 +1,15 @@
 /**
  * After a disconnection: a one-line notice, which opens the Review panel with what was merged. The panel
- * shows a diagram of the two sides, and each merge site (a passage that was edited meanwhile; merges.ts) as
- * it is now. Both sides' text stays unless someone presses a button, which says whose text goes. The site
- * then reports that, and offers to restore it. All this is read from the text, because another device, or an
- * undo in the editor, may do the same. What a merge hid elsewhere is listed first (ws-review-list.ts), even
- * without a disconnection.
+ * shows a diagram of the two sides, and each merge site (merge-sites.ts). What a merge hid elsewhere is listed
+ * first (ws-review-list.ts), even without a disconnection.
  */
 import type { EditorView } from '@codemirror/view';
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import type { TextEdit } from '../../crdt/undo/text-edit.ts';
-import { markBoth, showMerge, type Both, type Tint } from '../editor/merge-marks.ts';
-import { hueClass } from '../../base/hue-class.ts';
+import { markBoth, showMerge, type Both } from '../editor/merge-marks.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { nameOf } from '../../ui/names.ts';
-import { actsOf, otherName, type MergeAct } from './merge-acts.ts';
-import {
-  doing,
-  isStructural,
-  isWhole,
-  piecesOf,
-  sitesOf,
-  stands,
-  undoing,
-  type MergePiece,
-  type MergeSite,
-  type MergeSide,
-} from './merges.ts';
 import type { Merge } from '../session/merge-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base, hues } from '../../ui/base.styles.ts';
@@ -43,31 +24,19 @@ import { isNoteOf } from '../../workspace/model/note-ids.ts';
 import { openConflicts, storedConflicts, type Conflict } from '../../space/pages/conflicts.ts';
 import { readReview, type ReviewEntry } from '../../workspace/model/review.ts';
 import { entriesFor } from './own-entries.ts';
-import './ws-review-list.ts';
 import { conflictItem } from './conflict-list.ts';
 import { markConflicts } from './conflict-marks.ts';
 import { resolveConflict } from '../../workspace/merge/conflicts.ts';
-import { takeBack } from '../../workspace/merge/tables/undo.ts';
-import { shownPieces } from './formatted.ts';
 import { keepOffTypedLine } from '../../ui/typing.ts';
 import { changedIn, changedList, changedStyles } from '../news/unseen/changed-list.ts';
 import { unseenOf } from '../news/unseen/unseen-changes.ts';
 import { strings as newsStrings } from '../news/strings.ts';
 import { ExpiryController } from '../status/expiry-controller.ts';
+import { MergeSites } from './merge-sites.ts';
+import './ws-review-list.ts';
 
 /** The editor of a page that was just opened appears a moment after the page. */
 const editorAfterMs = 300;
-
-interface ShownSite extends MergeSite {
-  readonly key: string;
-  readonly documentId: DocumentId;
-  /** The name of the others who wrote here, if it is one name. */
-  readonly other: string | undefined;
-}
-interface Page {
-  readonly documentId: DocumentId;
-  readonly sites: readonly ShownSite[];
-}
 
 @customElement('ws-merged')
 export class WsMerged extends LitElement {
@@ -86,17 +55,10 @@ export class WsMerged extends LitElement {
   @state() private expired: Merge | undefined;
   @state() private open = false;
   @state() private dismissed: Merge | undefined;
-  @state() private pages: readonly Page[] = [];
-  /** The sites that the user chose to leave as they are. */
-  @state() private kept: ReadonlySet<string> = new Set();
-  /** By site and side: the edit that restores exactly what a press here removed. */
-  readonly #back = new Map<string, TextEdit>();
   #entries: readonly ReviewEntry[] = [];
   #conflicts: readonly Conflict[] = [];
   /** The texts whose edits can change what Review lists. */
   #contested = new Set<DocumentId | undefined>();
-  /** The keys of sites that are or were listed as conflicts, and so are not listed a second time. */
-  readonly #inConflict = new Set<string>();
   /** The entries that were open when the notice was dismissed. A reload shows them again. */
   #dismissedEntries = new Set<string>();
   /**
@@ -105,6 +67,14 @@ export class WsMerged extends LitElement {
   #reviewed: Merge | undefined;
   #timer: number | undefined;
   #end: (() => void) | undefined;
+  readonly #sites = new MergeSites(
+    this,
+    id => this.#titleOf(id),
+    () => {
+      const view = this.editor();
+      if (view !== undefined) markBoth(view, this.#both());
+    },
+  );
   readonly #expiry = new ExpiryController(this, () => (this.expired = this.merge));
 
   constructor() {
@@ -135,15 +105,10 @@ export class WsMerged extends LitElement {
       .filter(({ type }) => type === 'cell' || type === 'rivals')
       .map(({ target }) => target);
     this.#contested = new Set([...storedConflicts(session), ...targets].map(({ documentId }) => documentId));
-    const known = this.#inConflict.size;
-    for (const { documentId, from, to } of this.#conflicts)
-      for (const { key, anchor } of this.pages.find(page => page.documentId === documentId)?.sites ?? []) {
-        const position = session.pageOf(documentId).positionOf(anchor);
-        if (position !== undefined && position.from <= to && from <= position.to) this.#inConflict.add(key);
-      }
+    const isNew = this.#sites.noteConflicts(session, this.#conflicts);
     const view = this.editor();
     if (view === undefined) return;
-    if (this.#inConflict.size > known) markBoth(view, this.#both());
+    if (isNew) markBoth(view, this.#both());
     markConflicts(
       view,
       this.#conflicts.filter(({ documentId }) => documentId === this.shown),
@@ -182,66 +147,16 @@ export class WsMerged extends LitElement {
   }
 
   async #read(): Promise<void> {
-    const { session } = this;
-    if (session === undefined) return;
-    const nameOfOthers = (site: MergeSite): string | undefined =>
-      otherName(
-        site.writers.map(writer => session.writerOf(writer).profile),
-        session.profile(),
-      );
-    const merge = session.merge();
-    const pages = await session.mergedPages();
-    if (merge !== session.merge()) return;
-    this.pages = pages.map(({ documentId, text }) => ({
-      documentId,
-      sites: sitesOf(text)
-        .filter(site => !isStructural(site))
-        .map((site, n) => ({
-          ...site,
-          key: `${documentId} ${String(n)}`,
-          documentId,
-          other: nameOfOthers(site),
-        })),
-    }));
-    this.kept = new Set();
-    this.#back.clear();
-    this.#inConflict.clear();
-    this.#mark(true);
+    if (await this.#sites.read()) this.#mark(true);
   }
-
-  get #shownSites(): readonly ShownSite[] {
-    return this.pages.find(({ documentId }) => documentId === this.shown)?.sites ?? [];
-  }
-  /** The sites where both sides wrote, and that nobody has reviewed yet. */
   #both(): readonly Both[] {
-    const { session, shown } = this;
-    if (session === undefined || shown === undefined || this.dismissed === this.merge) return [];
-    const page = session.pageOf(shown);
-    return this.#shownSites
-      .filter(({ sides, key }) => sides.size > 1 && !this.kept.has(key) && !this.#inConflict.has(key))
-      .filter(({ sides }) => [...sides.values()].every(edit => stands(edit, page)))
-      .flatMap(({ key, anchor }) => {
-        const position = page.positionOf(anchor);
-        return position === undefined ? [] : [{ key, ...position }];
-      });
-  }
-  #tints(): readonly Tint[] {
-    const { merge, session, shown } = this;
-    if (session === undefined || shown === undefined) return [];
-    const page = session.pageOf(shown);
-    const theirs = merge?.beads.find(({ self }) => !self)?.profile.colour ?? 2;
-    const colours = { mine: session.profile().colour, theirs, together: theirs };
-    return this.#shownSites.flatMap(({ sides }) =>
-      [...sides].flatMap(([side, edit]) =>
-        page.shownPositions(doing(edit).inserted).map(at => ({ ...at, colour: colours[side] })),
-      ),
-    );
+    return this.dismissed === this.merge ? [] : this.#sites.unreviewed();
   }
   #mark(fresh: boolean): void {
     const view = this.editor();
     if (view === undefined) return;
-    if (fresh || this.#shownSites.length > 0)
-      showMerge(view, fresh ? this.#tints() : [], this.#both(), key => void this.#show(true, key));
+    if (fresh || this.#sites.shown.length > 0)
+      showMerge(view, fresh ? this.#sites.tints() : [], this.#both(), key => void this.#show(true, key));
   }
 
   show(): void {
@@ -262,39 +177,6 @@ export class WsMerged extends LitElement {
         : this.renderRoot.querySelector<HTMLElement>(`[data-key="${CSS.escape(key)}"]`);
     element?.scrollIntoView({ block: 'center' });
     (element ?? this.renderRoot.querySelector<HTMLElement>('h2'))?.focus();
-  }
-
-  #press(site: ShownSite, press: MergeAct['press']): void {
-    if (press.type === 'turn') this.#turn(site, press.side);
-    else {
-      const kept = new Set(this.kept);
-      if (press.type === 'keep') kept.add(site.key);
-      else kept.delete(site.key);
-      this.kept = kept;
-    }
-    this.requestUpdate();
-    const view = this.editor();
-    if (view !== undefined && site.documentId === this.shown) markBoth(view, this.#both());
-    // The pressed button is gone, and the focus would go with it.
-    void this.updateComplete.then(() =>
-      this.renderRoot.querySelector<HTMLElement>(`[data-key="${site.key}"]`)?.focus(),
-    );
-  }
-  /** Reverts what a side did at a site. If that was already reverted, restores it. */
-  #turn(site: ShownSite, side: MergeSide): void {
-    const page = this.session?.pageOf(site.documentId);
-    const edit = site.sides.get(side);
-    if (page === undefined || edit === undefined) return;
-    const key = `${site.key} ${side}`;
-    if (stands(edit, page)) {
-      const back = takeBack(page, doing(edit), true);
-      if (back !== undefined) this.#back.set(key, back);
-      return;
-    }
-    // Undo in the editor reverts what people did, and skips what was reverted here.
-    const back = this.#back.get(key);
-    if (back === undefined || takeBack(page, back, false) === undefined) takeBack(page, undoing(edit), true);
-    this.#back.delete(key);
   }
 
   /** Only one notice at a time is shown at the foot of a page (ws-space.styles.ts). */
@@ -379,7 +261,7 @@ export class WsMerged extends LitElement {
           </div>
           <button type="button" class="button" @click=${close}>${strings.close}</button>
         </header>
-        ${this.#list(merge !== undefined)} ${this.#pagesWritten.map(page => this.#page(page))}
+        ${this.#list(merge !== undefined)} ${this.#sites.render()}
         ${
           merge === undefined || merge.others === 0 || this.#undecided.length > 0
             ? nothing
@@ -395,7 +277,7 @@ export class WsMerged extends LitElement {
     const { session, documents } = this;
     if (session === undefined || documents === undefined) return nothing;
     const isAbove = (id: DocumentId): boolean =>
-      this.#pagesWritten.some(({ documentId }) => documentId === id);
+      this.#sites.pagesWritten.some(({ documentId }) => documentId === id);
     const changed = changedIn(session, documents).filter(
       ({ documentId }) => !isAbove(documentId) || this.#titleOf(documentId) === '',
     );
@@ -413,7 +295,7 @@ export class WsMerged extends LitElement {
     const { length } = this.#undecided;
     if (merge === undefined) return length === 0 ? strings.nothingOpen : strings.open(length);
     const sum = `${apartText(merge.joinedMs - merge.partitionedMs)} ${strings.sum(merge.mine, merge.theirs)}`;
-    return `${sum} ${length === 0 ? this.#lossText(merge) : strings.open(length)}`;
+    return `${sum} ${length === 0 ? this.#sites.lossText(merge) : strings.open(length)}`;
   }
 
   #list(hasHeading: boolean): TemplateResult | typeof nothing {
@@ -450,84 +332,6 @@ export class WsMerged extends LitElement {
         },
       )
     );
-  }
-
-  /** A sentence that stays true even after someone has removed another's text. */
-  #lossText({ others }: Merge): string {
-    const isAllThere = this.pages
-      .filter(({ sites: places }) => places.length > 0)
-      .every(({ documentId, sites: places }) => {
-        const page = this.session?.pageOf(documentId);
-        return (
-          this.#titleOf(documentId) !== '' &&
-          page !== undefined &&
-          places.every(({ sides }) => [...sides.values()].every(edit => isWhole(edit, page)))
-        );
-      });
-    if (!isAllThere) return strings.someRemoved;
-    return others === 0 ? strings.nothingLost : strings.pagesWhole;
-  }
-
-  get #pagesWritten(): readonly Page[] {
-    return this.pages
-      .map(page => ({ ...page, places: page.sites.filter(({ key }) => !this.#inConflict.has(key)) }))
-      .filter(({ places }) => places.length > 0);
-  }
-
-  #page({ documentId, sites: places }: Page): TemplateResult {
-    const title = this.#titleOf(documentId);
-    return html`<h3>${title === '' ? strings.deletedPage : title}</h3>
-      <ul>
-        ${places.map(site => this.#site(site, title === ''))}
-      </ul>`;
-  }
-
-  #site(site: ShownSite, isDeleted: boolean): TemplateResult | typeof nothing {
-    const page = this.session?.pageOf(site.documentId);
-    if (page === undefined) return nothing;
-    const isKept = this.kept.has(site.key);
-    const isOpen = !isKept && [...site.sides.values()].every(edit => stands(edit, page));
-    const pieces = shownPieces(piecesOf(site, page, isOpen));
-    const text = pieces.every(({ text }) => text.trim() === '')
-      ? html`<em>${strings.nothingHere}</em>`
-      : pieces.map(piece => this.#piece(piece, site));
-    return html`<li data-key=${site.key} tabindex="-1">
-      <p class="words">${text}</p>
-      <div class="acts">
-        ${isDeleted ? nothing : actsOf(site, page, site.other, isKept).map(act => this.#act(site, act))}
-      </div>
-    </li>`;
-  }
-
-  #act(site: ShownSite, { status, label, press }: MergeAct): TemplateResult {
-    const button = html`<button type="button" class="link" @click=${() => this.#press(site, press)}>
-      ${label}
-    </button>`;
-    return status === undefined ? button : html`<p class="said">${status} ${button}</p>`;
-  }
-
-  #piece({ type, text }: MergePiece, { other }: ShownSite): TemplateResult | string {
-    const { merge, session } = this;
-    switch (type) {
-      case 'kept':
-        return text;
-      case 'removed':
-        return html`<del>${text}</del>`;
-      case 'mine':
-        return html`<ins class=${hueClass(session?.profile().colour ?? 1)} title=${strings.yours}
-          >${text}</ins
-        >`;
-      case 'theirs': {
-        const colour = merge?.beads.find(({ self }) => !self)?.profile.colour ?? 2;
-        return html`<ins
-          class=${hueClass(colour)}
-          title=${other === undefined ? strings.theirs : strings.whose(other)}
-          >${text}</ins
-        >`;
-      }
-      default:
-        return assertNever(type);
-    }
   }
 }
 

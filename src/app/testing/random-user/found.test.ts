@@ -2,7 +2,9 @@
 import { afterEach, expect, test } from 'vitest';
 import type { Driver } from './driver.ts';
 import { openInPage } from './in-page.ts';
+import { reportOf, runStory } from './run-story.ts';
 import { textsOn } from './screen.ts';
+import type { Story as RandomStory } from './story.ts';
 import { act, takeTurns, type Turn } from './turns.ts';
 
 let driver: Driver;
@@ -540,5 +542,99 @@ test(
     await act(driver.devices[0]!, 'ab ‸', '');
     await driver.devices[0]!.paste('x\n\n', 'plain');
     expect(await takeTurns(driver, [])).toMatch(/^ab x\n+\\\[c\]: d$/);
+  },
+);
+
+test(
+  '[MERGE7] a break between two concurrent words stays if its author saw both',
+  { tags: 'rest' },
+  async () => {
+    const source = await merged('- ab \n\nEnd', [
+      [0, 'ab ‸', 'cd'],
+      [1, 'ab ‸', 'ef'],
+    ]);
+    const [device, first, second] = source.includes('cd ef') ? [0, 'cd', 'ef'] : [1, 'ef', 'cd'];
+    await act(driver.devices[device]!, `${first}‸`, '');
+    await driver.devices[device]!.paste('x\ny', 'text');
+    expect(await takeTurns(driver, [])).toBe(`- ab ${first}x\n- y ${second}\n\nEnd`);
+  },
+);
+
+test('an empty heading in an item shows no marks', { tags: 'rest' }, async () => {
+  driver = await openInPage(2, 'ab\n\n1. ### \n2. cd');
+  const { editor, reading } = await driver.devices[0]!.views();
+  expect(textsOn(editor)).toEqual(textsOn(reading));
+});
+
+/** For a story that depends on when each repair runs. The model judges it. */
+async function expectSound(story: RandomStory): Promise<void> {
+  const outcome = await runStory(async (...args) => (driver = await openInPage(...args)), story);
+  expect(outcome.faults, reportOf(story, outcome)).toEqual([]);
+}
+
+test('[MERGE2] a backslash that a repair wrote is no competing version', { tags: 'rest' }, async () => {
+  await expectSound({
+    scope: 'all',
+    devices: 3,
+    hasPartitions: true,
+    steps: [
+      [19, 'caret', 47183, 'enter', 34, 700],
+      [4, 'caret', 89875, 'menu', 5663, 700],
+      [35, 'stay', 67305, 'clash', 1225, 100],
+      [46, 'stay', 91449, 'literal', 8991, 0],
+      [43, 'caret', 55702, 'enter', 6546, 700],
+      [13, 'stay', 97790, 'clash', 3502, 0],
+      [28, 'caret', 57730, 'delete', 2203, 0],
+      [4, 'caret', 27707, 'compose', 6532, 100],
+      [8, 'caret', 38587, 'review', 6909, 700],
+      [17, 'stay', 35827, 'slash', 6769, 700],
+      [36, 'stay', 88637, 'network', 261, 0],
+      [52, 'range', 27299, 'undo', 6468, 2000],
+      [18, 'range', 62316, 'replace', 3400, 2000],
+      [27, 'stay', 44705, 'number', 253, 100],
+    ],
+  });
+});
+
+test(
+  '[MERGE8] text stays on the empty line that a moved line has left behind',
+  { tags: 'rest' },
+  async () => {
+    await expectSound({
+      scope: 'all',
+      devices: 2,
+      hasPartitions: true,
+      steps: [
+        [0, 'caret', 71759, 'enter', 2613, 700],
+        [33, 'caret', 50442, 'key', 159, 0],
+        [56, 'range', 27881, 'redo', 9069, 700],
+        [55, 'same', 37396, 'paste', 8500, 2000],
+        [6, 'stay', 44468, 'backspace', 6627, 0],
+        [32, 'stay', 26185, 'menu', 9237, 100],
+        [20, 'range', 72, 'word', 2792, 2000],
+        [48, 'cell', 63191, 'slash', 121, 0],
+        [31, 'same', 60387, 'key', 6123, 300],
+        [24, 'stay', 94782, 'word', 9879, 0],
+      ],
+    });
+  },
+);
+
+test(
+  '[MERGE8] an empty line that moves with a caret in it takes no text along',
+  { tags: 'rest' },
+  async () => {
+    await expectSound({
+      scope: 'all',
+      devices: 4,
+      hasPartitions: true,
+      steps: [
+        [56, 'stay', 77797, 'network', 3112, 0],
+        [47, 'caret', 61149, 'copy', 878, 0],
+        [21, 'range', 46375, 'backspace', 190, 300],
+        [37, 'stay', 98153, 'key', 423, 100],
+        [40, 'range', 77932, 'paste', 6979, 100],
+      ],
+    });
   },
 );

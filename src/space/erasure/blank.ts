@@ -27,7 +27,8 @@ import { counterpartOf, erasedNameOf } from '../../replica/documents/erased-name
 import { cellOf } from '../values/cells.ts';
 import { remainingValue } from '../values/slots.ts';
 import { blankYjs } from './blank-yjs.ts';
-import { hashOf, isSame, isShown, shownMarksOf } from './contents.ts';
+import { hashOf } from '../../replica/documents/note-id.ts';
+import { isSame, isShown, shownMarksOf } from './contents.ts';
 import { editsOf } from './offer.ts';
 import { documentChange, textChange, type Change } from './operations.ts';
 import { noteHashesOf } from './tidy.ts';

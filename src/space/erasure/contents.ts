@@ -1,8 +1,6 @@
 /** Reads the current contents of documents, to check that an erasure preserves them. */
-import { toHex, utf8 } from '../../base/bytes.ts';
-import { nobleCrypto } from '../../base/crypto.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import { opKey, type OpId } from '../../crdt/context.ts';
+import type { OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
@@ -14,10 +12,6 @@ import { Tree } from '../../crdt/tree/tree.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import { remainingValue } from '../values/slots.ts';
-
-export const hashOf = (text: string): string => toHex(nobleCrypto.sha256(utf8(text)).subarray(0, 8));
-export const noteIdOf = (id: DocumentId, node: OpId): DocumentId =>
-  (id.slice(0, 16) + hashOf(opKey(node))) as DocumentId;
 
 export const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && valueKey(a) === valueKey(b));

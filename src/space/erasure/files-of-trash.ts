@@ -3,7 +3,8 @@ import { nobleCrypto } from '../../base/crypto.ts';
 import { catalogueIdOf, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { fileListIdOf } from '../files/list-id.ts';
-import { idsIn, mentionedIn, mentionsIn, noteIdOf, treesOf } from './contents.ts';
+import { noteIdOf } from '../../replica/documents/note-id.ts';
+import { idsIn, mentionedIn, mentionsIn, treesOf } from './contents.ts';
 
 /** The listed files that something in the trash links to, and nothing else does. `mentionsOf` may cache. */
 export function filesOfTrash(

@@ -10,7 +10,8 @@ import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
-import { hashOf, isSame, isShown, noteIdOf, treesOf } from './contents.ts';
+import { hashOf, noteIdOf } from '../../replica/documents/note-id.ts';
+import { isSame, isShown, treesOf } from './contents.ts';
 import { byDocument, type Change } from './operations.ts';
 
 interface Sides {

@@ -13,7 +13,8 @@ import type { ORSetOp } from '../../crdt/sets/messages.ts';
 import type { Parent, TreeOp } from '../../crdt/tree/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
-import { isSame, noteIdOf } from './contents.ts';
+import { noteIdOf } from '../../replica/documents/note-id.ts';
+import { isSame } from './contents.ts';
 import { editsOf } from './offer.ts';
 import type { Change } from './operations.ts';
 

@@ -7,7 +7,7 @@ import type { DocumentId, SpaceId } from '../../base/ids.ts';
 import { namedDocumentIdOf } from '../names.ts';
 import { roomDocumentOf, roomMap, subdocumentOf } from '../yjs/names.ts';
 import { readYjs, type Subdocuments } from './blank-yjs.ts';
-import { hashOf } from './contents.ts';
+import { hashOf } from '../../replica/documents/note-id.ts';
 import type { Editor } from './tidy.ts';
 
 /** Those that a room once held, at any depth, and no longer does. `subdocumentsOf` may cache. */

@@ -15,7 +15,7 @@ import { Tree } from '../../crdt/tree/tree.ts';
 import { valueKey } from '../../crdt/value.ts';
 import { guestLinksMap } from '../../services/guest-links/links.ts';
 import { blankYjs } from '../erasure/blank-yjs.ts';
-import { hashOf } from '../erasure/contents.ts';
+import { hashOf } from '../../replica/documents/note-id.ts';
 import {
   earlierTitleMaps,
   hasOutdatedNote,

@@ -159,7 +159,7 @@ export const story: Story = {
   },
   experiment: {
     version: 1,
-    seed: 'eight',
+    seed: 'eight 29',
     devices: ['Ana', 'Bo', 'Cleo', 'Dov', 'Eli'],
     rules: by('all-is-well'),
     text: '',
@@ -185,5 +185,5 @@ export const story: Story = {
     },
     { words: 'the verdict holds', isSo: ({ verdicts }) => verdicts.every(({ holds }) => holds) },
   ],
-  hash: 'e9daa449a37acb8b',
+  hash: '519cf191a2490b34',
 };

@@ -35,7 +35,7 @@ async function ofExport(library, name, kB) {
 }
 
 export default [
-  ofApp('first editable page', firstPage, 371),
+  ofApp('first editable page', firstPage, 372),
   ofApp('offline copy', offlineCopy, 2015),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 291),
   ...catalogues.map(file => ofApp(file, [file], 48)),

@@ -72,7 +72,7 @@ describe('the 2P-Set', () => {
     expect(other.wasRemoved('a')).toBe(true);
   });
 
-  test('[ERASE23] additions and removals of a member and of its hash give one state in any order', () => {
+  test('[ERASE23] additions and removals of a member and of its hash give one state in any order', async () => {
     const erasedNameOf = (value: Value): string => `#${(value as string).replace('#', '')}`;
     const stateAfter = (ops: readonly TwoPhaseSetOp[]) => {
       const set = new TwoPhaseSet({ ...contextOf(alice), erasedNameOf });
@@ -84,7 +84,7 @@ describe('the 2P-Set', () => {
       id: fc.constant(at(0)),
       value: fc.constantFrom('a', '#a', 'b', '#b'),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(op), ops => {
         expect(stateAfter(ops.toReversed())).toEqual(stateAfter(ops));
         if (ops.some(({ type, value }) => type === 'remove' && value === '#a'))

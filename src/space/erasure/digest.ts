@@ -5,7 +5,6 @@
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { HybridLogicalClock, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
-import type { Replica } from '../../replica/replica.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { LogTail } from '../../sync/branches.ts';
 import type { StoredIndex } from '../../sync/delivery-order.ts';

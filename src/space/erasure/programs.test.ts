@@ -1,10 +1,11 @@
 /** Erasing history under the maps that programs use, whose deleted keys become hashes. */
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
+import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import { withPrograms } from '../../sim/year/programs.ts';
 
 /** Each key has one kind, so that no edit is refused. */
-const edits = [
+const edits: readonly ((map: DocumentMap, n: number) => unknown)[] = [
   (map, n) => map.set('plain', { n }),
   (map, n) => map.map('plain').set(`field ${n % 2}`, n),
   (map, n) => map.counter('counter').add(n),
@@ -19,7 +20,9 @@ const edits = [
   (map, n) => {
     for (const node of map.tree('tree').children().slice(-1)) map.tree('tree').set(node, 'n', n);
   },
-  ...['plain', 'counter', 'list', 'text', 'set', 'once', 'tree'].map(key => map => map.delete(key)),
+  ...['plain', 'counter', 'list', 'text', 'set', 'once', 'tree'].map(
+    key => (map: DocumentMap) => map.delete(key),
+  ),
 ];
 
 test.each([1, 2])(
@@ -39,15 +42,15 @@ test.each([1, 2])(
               const all = space.document(name).map('all');
               const key = `item ${random.below(2)}`;
               if (random.below(20) === 0) all.delete(key);
-              else edits[random.below(edits.length)](all.map(key), random.below(100));
+              else edits[random.below(edits.length)]!(all.map(key), random.below(100));
             }
         }
-        if (round > 0) expect(await spaces[0].locks.eraseHistory('Ana')).toEqual({ ok: true });
+        if (round > 0) expect(await spaces[0]!.locks.eraseHistory('Ana')).toEqual({ ok: true });
         for (const space of spaces) space.network.setOnline(true);
         await world.sleep(20_000);
         const [first, ...others] = spaces.map(space => names.map(name => space.document(name).toJSON()));
         expect(others).toEqual([first, first]);
       }
-      expect(spaces[0].locks.state.lock?.erasure?.unmoved).toEqual([]);
+      expect(spaces[0]!.locks.state.lock?.erasure?.unmoved).toEqual([]);
     }),
 );

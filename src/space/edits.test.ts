@@ -176,22 +176,16 @@ test('a value that cannot be stored is refused by its type, and leaves nothing b
 });
 
 test('what was read cannot change the document: it is frozen, and bytes are a copy', async () => {
-  const document = (await opened('ana')).document('todo');
-  const map = document.map('m');
+  const map = (await opened('ana')).document('todo').map('m');
   map.set('plain', { tags: ['a'] });
   map.set('bytes', [Uint8Array.of(1)]);
   expect(() => (map.get('plain') as { tags: string[] }).tags.push('b')).toThrow(TypeError);
   expect(map.get('plain')).toBe(map.get('plain'));
   (map.get('bytes') as [Uint8Array])[0].fill(9);
   expect(map.get('bytes')).toEqual([Uint8Array.of(1)]);
-
-  const records = document.collection('records');
-  const id = records.add({ bytes: Uint8Array.of(1) });
   map.map('inner').set('bytes', Uint8Array.of(1));
-  for (const get of [() => map.get('inner'), () => records.get(id)]) {
-    (get() as { bytes: Uint8Array }).bytes.fill(9);
-    expect(get()).toMatchObject({ bytes: Uint8Array.of(1) });
-  }
+  (map.get('inner') as { bytes: Uint8Array }).bytes.fill(9);
+  expect(map.get('inner')).toEqual({ bytes: Uint8Array.of(1) });
 });
 
 /** Everything that the calls below can change, as the document hands it out. */

@@ -12,7 +12,6 @@ import { partsOf } from './collection-layout.ts';
 import { exposeContent } from './content.ts';
 import type { SpaceMap } from './space-map.ts';
 import type { Frozen } from './typed.ts';
-import { withOwnBytes } from './own-bytes.ts';
 import type { UndoStacks } from './undo.ts';
 
 /** A record of a collection without a type. */
@@ -97,7 +96,7 @@ export class Collection<Item extends { readonly id: string } = AnyRecord> {
   }
   /** `undefined` if there is no such record, or it is deleted. */
   get(id: string): Frozen<Item> | undefined {
-    return withOwnBytes(this.#view?.get(id));
+    return this.#view?.get(id);
   }
   /** Undefined until the first record is added. */
   get #view(): IdListView<Frozen<Item>> | undefined {

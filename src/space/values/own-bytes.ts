@@ -1,4 +1,4 @@
-/** Bytes cannot be frozen, so a part of a snapshot that has some is copied for each caller of `get`. */
+/** Bytes cannot be frozen, so a part of a snapshot that has some is copied for each caller of a map's `get`. */
 
 /** Frozen arrays and objects that were searched in vain. Snapshots share most of theirs. */
 const withoutBytes = new WeakSet<object>();

@@ -99,10 +99,12 @@ export class Driver extends EngineDriver<LogChange, RaftEngine> {
     const { raft } = this.engine;
     if (!raft.isLeader) return [];
     const { progress, configuration } = raft.status();
+    // Each check of the quorum clears `recentlyActive`, so until the next answer it says nothing.
+    const isAnyActive = configuration.incoming.some(id => id !== this.id && progress.get(id)?.recentlyActive);
     let [best, matchIndex] = [nobody, -1];
     for (const [id, member] of progress) {
       const votes = configuration.incoming.includes(id) && id !== this.id && may(id);
-      if (votes && member.recentlyActive && member.matchIndex > matchIndex)
+      if (votes && (member.recentlyActive || !isAnyActive) && member.matchIndex > matchIndex)
         [best, matchIndex] = [id, member.matchIndex];
     }
     if (best !== nobody) raft.transferLeadership(best);

@@ -206,6 +206,21 @@ test(
   },
 );
 
+test(
+  '[AGREE8] a leader that freezes hands over at any moment between two checks of its quorum',
+  { tags: 'rest' },
+  async () => {
+    const { world, tabs } = await five();
+    grown(world, tabs);
+    for (let ledMs = 200; ledMs <= 2500; ledMs += stepMs) {
+      const leader = world.leader!;
+      world.pass(ledMs);
+      leader.run(group => group.freezing());
+      world.until(() => world.leader !== undefined && world.leader !== leader);
+    }
+  },
+);
+
 test('[AGREE8] a sole voter hands over its vote when its tab is hidden, but not when it is closed', async () => {
   const world = new Groups();
   const [ana, bo] = [await world.add({ isFounder: true }), await world.add()];

@@ -73,7 +73,8 @@ function watchVersions(session: Session, runtime: SpaceRuntime, show: Show): voi
       else if (device === undefined) show(undefined);
       else {
         const who = device === session.deviceId ? undefined : new Naming(session).label(device);
-        show({ ...strings.outdated(who), urgency: 'news', answered });
+        // Urgent, because it explains the notice about missing changes, which would otherwise hide it.
+        show({ ...strings.outdated(who), urgency: 'urgent', answered });
       }
     },
   });

@@ -289,7 +289,7 @@ test('[WHO9] what version 1.2.0 has emptied from the trash can be restored @slow
     await button(kim, 'Empty the trash…').click();
     await button(kim, 'Empty the trash').click();
     await kim.kept();
-    await host.serve('today');
+    host.upgrade();
     await kim.page.reload();
     await rail(kim).getByText('Emptied from the trash').click();
     await rail(kim)

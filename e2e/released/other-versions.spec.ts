@@ -26,7 +26,7 @@ test('[NET104] a tab of 1.5.0 is refused and named, types, reloads, and its word
   await bo.shows('Before.');
   await bo.loaded();
   await ana.connectedTo(1);
-  await host.serve('today');
+  host.upgrade();
   await ana.page.reload();
   await expect(ana.page.getByText('Bo needs to update Peerloom.')).toBeVisible();
 
@@ -48,7 +48,7 @@ test('[AGREE39] a tab says that a tab of 1.5.0 has its browser’s vote, and dec
   await old.makeSheet('Hall');
   await old.offer('Grill');
   await old.writer.loaded();
-  await host.serve('today');
+  host.upgrade();
   const ana = new Booker(await Writer.open(context, host.url), 'Ana');
   await ana.go('Hall');
   await ana.book('Grill');
@@ -64,7 +64,7 @@ test('a tab and a guest whom a newer server refuses say that they must update, a
   browser,
   host,
 }) => {
-  await host.serve('today');
+  host.upgrade();
   const ana = new Booker(await Writer.open(await browser.newContext(), host.url, 'Ana'), 'Ana');
   await ana.makeSheet('Hall');
   await ana.offer('Grill');

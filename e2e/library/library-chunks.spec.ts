@@ -55,7 +55,7 @@ test.afterEach(async ({ browser }) => {
   for (const context of browser.contexts()) await context.close();
 });
 
-test('pages that share only documents request no further chunk, and know the founder @rest', async ({
+test('pages that share only documents request no optional feature, and know the founder @rest', async ({
   browser,
 }) => {
   const contexts = [await browser.newContext(), await browser.newContext()];
@@ -63,7 +63,9 @@ test('pages that share only documents request no further chunk, and know the fou
   for (const context of contexts) context.on('request', request => requested.push(request.url()));
   const { ana, others } = await group(contexts);
   expect(requested.filter(url => url.includes('shared-space.js'))).toHaveLength(2);
-  expect(requested.filter(url => /space-access|tab-files|connection|store|mailbox/.test(url))).toEqual([]);
+  // `tab-mailbox` may load: a page that knows another device asks the server for access lists (MAIL31).
+  const optional = /shared-(?:space-access|tab-files|connection|store|mailbox)/;
+  expect(requested.filter(url => optional.test(url))).toEqual([]);
 
   for (const page of [ana, others[0]!]) {
     const { before, isSame } = await page.evaluate(async () => {

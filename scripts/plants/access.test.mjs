@@ -17,6 +17,8 @@ async function errorsWith(plant) {
     [],
     {
       ...{ root: ROOT, config: false, watch: false, reporters: [{}], bail: 1, testTimeout: 0 },
+      // The cache would answer with the modules of another bug.
+      fsModuleCache: false,
       include: [`src/space/${testsByRule[plant.rule.replace(/\d+$/, '')]}.test.ts`],
       testNamePattern: `\\[${plant.rule}\\]`,
       tags: [{ name: 'rest' }, { name: 'slow' }],

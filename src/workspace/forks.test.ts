@@ -64,10 +64,12 @@ test.each(['a fork', 'a fork and an erasure'])(
 
       const original = await open(bo);
       add(original.workspace, 'Original');
+      const linked = original.workspace.open('board', 'Jobs').addCard('Open', { title: 'Linked' });
       await close(original);
       // Ana knows only one branch.
       const board = ana.workspace.open('board', 'Jobs');
       board.addComment('Original', 'Ana’s comment');
+      ana.space.page.set(`[Linked](peerloom:${board.id}#${linked})`);
       board.updateCard('Original', { note: 'Original’s note, and Ana’s' });
       ana.workspace.open('poll', 'Where?').vote('Original');
       const sheet = ana.workspace.open('bookings', 'Boats');
@@ -86,6 +88,10 @@ test.each(['a fork', 'a fork and an erasure'])(
       copy.isProbe = false;
       await close(await open(copy));
       expect(ana.space.internals.runtime.replica.forkedDevices.size).toBe(1);
+      board.updateCard('Linked', { title: 'Renamed' });
+      const renamed = board.toJSON().columns[0]?.cards.find(({ title }) => title === 'Renamed');
+      expect(renamed?.id).not.toBe(linked);
+      expect(ana.space.page.toString()).toBe(`[Renamed](peerloom:${board.id}#${renamed!.id})`);
       if (through.includes('erasure')) {
         expect(await ana.space.locks.eraseHistory('Ana')).toMatchObject({ ok: true });
         await world.sleep(10_000);

@@ -7,11 +7,10 @@ import type { DocumentId } from '../base/ids.ts';
 import { JournalCursor } from '../crdt/journal.ts';
 import { NameIndex, NodeIndex } from '../crdt/views/name-index.ts';
 import type { WorkspaceContext } from './context.ts';
-import type { Renaming } from './editing/relabel.ts';
+import { aliasesOf, type Renaming } from './editing/relabel.ts';
 import { boardTree } from './model/board.ts';
 import { kindOf } from './model/catalogue.ts';
 import { addressOfTarget } from './text/address.ts';
-import { slugOf } from './text/headings.ts';
 
 const addressesIn = (text: unknown): string[] =>
   typeof text === 'string' ? (text.match(/peerloom:[0-9a-f]{32}(?:#[^\s()<>]+)?/g) ?? []) : [];
@@ -30,9 +29,10 @@ export class LinkIndex {
   }
 
   /** False if no other document links to what was renamed. */
-  mayBeLinked({ documentId, key, before }: Renaming): boolean {
+  mayBeLinked(renaming: Renaming): boolean {
+    const { documentId, key = '' } = renaming;
     this.#update();
-    const parts = key === undefined ? [''] : [key, slugOf(before)];
+    const parts = [key, ...aliasesOf(this.#context, renaming)];
     const notes = Array.from(this.#importedNotes, ([id, index]) =>
       index.of(this.#context.valuesOf(id).document.tree(boardTree).crdt),
     );

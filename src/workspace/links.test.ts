@@ -5,7 +5,7 @@ import { Note } from './model/notes.ts';
 
 const link = (label: string, id: string, part = ''): string => `[${label}](peerloom:${id}${part})`;
 
-test('a label that was the title follows a renaming, in pages and notes, whoever wrote it', () =>
+test('a label that was the title follows a renaming, in pages and notes, also if another member wrote it', () =>
   withPrograms(100, async (open, world) => {
     const { workspace } = await open('Ana');
     const plan = workspace.create('page', '');

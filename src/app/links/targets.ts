@@ -1,6 +1,7 @@
 /** Finds the documents, headings and cards that links lead to, and the links that lead to them. */
 import { hasCards } from '../../base/document-kinds.ts';
 import type { DocumentId } from '../../base/ids.ts';
+import { formerKeysOf } from '../../replica/documents/former-ids.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { foldersAbove } from '../../workspace/model/folder-path.ts';
 import { cardsIn, linkingTexts } from '../../workspace/model/linking.ts';
@@ -62,8 +63,13 @@ export function headingOf(session: LinkSession, documentId: DocumentId, part: st
 }
 
 /** An import gives cards new keys, so an imported link names a card by the slug of its title. */
-export const cardOf = (session: LinkSession, documentId: DocumentId, part: string) =>
-  cardsIn(session, documentId).find(({ key, title }) => key === part || slugOf(title) === decoded(part));
+export function cardOf(session: LinkSession, documentId: DocumentId, part: string) {
+  const { document } = session.valuesOf(documentId);
+  return cardsIn(session, documentId).find(
+    ({ key, title }) =>
+      key === part || slugOf(title) === decoded(part) || formerKeysOf(document, key).includes(part),
+  );
+}
 
 /** The folders, the document and the part that `href` leads to. Undefined: no document of this space. */
 export function pathOf(session: LinkSession, href: string): readonly string[] | undefined {

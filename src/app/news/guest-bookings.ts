@@ -33,7 +33,9 @@ export function guestBookingsIn(
   if (guests.length === 0) return [];
   const { slots: sheetSlots, deleted, requests } = readBookings(document, documentId);
   const slots = [...sheetSlots, ...deleted];
-  const byNode = new Map(slots.flatMap(slot => itemIdsOf(slot).map(id => [nodeHashOf(id), slot] as const)));
+  const byNode = new Map(
+    slots.flatMap(slot => itemIdsOf(document, slot).map(id => [nodeHashOf(id), slot] as const)),
+  );
   const waiting = readWaiters(document, documentId).flatMap(waiter => {
     const name = singleAttemptOf(waiter.name);
     return name === undefined || document.map('wishes').has(name)

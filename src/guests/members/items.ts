@@ -3,6 +3,8 @@
  * it, so guests get a hash.
  */
 import type { OpId } from '../../crdt/context.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { formerIdsOf } from '../../replica/documents/former-ids.ts';
 import { datedTitle, type Dated } from '../../base/time-span.ts';
 import { keyOf } from '../../base/values.ts';
 import { hashOf } from '../../services/guest-links/keys.ts';
@@ -32,9 +34,17 @@ function itemIdOf(node: OpId, when: Dated | undefined): string {
   return id;
 }
 
-/** Its own id first. A guest may have answered a duplicate while that was the one to show. */
-export const itemIdsOf = ({ id, duplicates = [], when }: Source): string[] =>
-  [id, ...duplicates].map(node => itemIdOf(node, when));
+/**
+ * Its own id first. A guest may have answered a duplicate while that was the one to show, or a node that a fork has
+ * renamed since.
+ */
+export const itemIdsOf = (
+  document: Document,
+  { id, duplicates = [], when }: Omit<Source, 'title'>,
+): string[] =>
+  [id, ...duplicates]
+    .flatMap(node => [node, ...formerIdsOf(document, node)])
+    .map(node => itemIdOf(node, when));
 
 export function itemOf({ id, title, when }: Source): Item {
   if (when === undefined) return { id: itemIdOf(id, when), label: title };

@@ -29,7 +29,11 @@ const storedReplies = { y: null, m: 'maybe', n: 'no' } as const;
 
 /** Returns the edit that makes one guest's ballot equal their answer. It writes only what differs. */
 export function ballotReconciler(document: Document): (guest: Guest) => void {
-  const answers = readPoll(document).answers.map(answer => ({ ...answer, ids: itemIdsOf(answer) }));
+  const nodes = readPoll(document).answers.flatMap(({ id: first, duplicates = [], when }) =>
+    [first, ...duplicates].map(id => ({ key: keyOf(id), ids: itemIdsOf(document, { id, when }) })),
+  );
+  const deleted = [...document.tree(pollTree).walk('trash')].flatMap(({ id }) => itemIdsOf(document, { id }));
+  const known = new Set([...nodes.flatMap(({ ids }) => ids), ...deleted].map(nodeHashOf));
   return guest => {
     if (guest.isRemoved) {
       for (const map of ['ballots', 'replies', 'names'])
@@ -40,14 +44,15 @@ export function ballotReconciler(document: Document): (guest: Guest) => void {
     if (!document.map('names').has(guest.id)) document.map('names').set(guest.id, [who, colour]);
     copyName(document, guest, []);
     const replies = document.map('replies').map(guest.id);
-    for (const { id, duplicates = [], ids } of answers)
-      for (const [at, node] of [id, ...duplicates].entries()) {
-        const key = keyOf(node);
-        const given = guest.replies[ids[at] ?? ''];
-        const reply = given ? storedReplies[given] : null;
-        setMember(ballotOf(guest.id), key, given === 'y')(document);
-        if ((replies.get(key) ?? null) !== reply) replies.set(key, reply);
-      }
+    // A reply to an unknown node is to one whose earlier id is ambiguous or forgotten. Its ballot has followed it.
+    const isWhole = Object.keys(guest.replies).every(id => known.has(nodeHashOf(id)));
+    for (const { key, ids } of nodes) {
+      const given = ids.map(id => guest.replies[id]).find(Boolean);
+      if (given === undefined && !isWhole) continue;
+      const reply = given ? storedReplies[given] : null;
+      setMember(ballotOf(guest.id), key, given === 'y')(document);
+      if ((replies.get(key) ?? null) !== reply) replies.set(key, reply);
+    }
   };
 }
 
@@ -77,7 +82,11 @@ function changeFinder(
   others?: readonly Guest[],
 ): (guest: Guest) => Receipt['changes'] {
   const tree = document.tree(pollTree);
-  const live = answers.map(answer => ({ ...answer, ids: itemIdsOf(answer), item: itemOf(answer).id }));
+  const live = answers.map(answer => ({
+    ...answer,
+    ids: itemIdsOf(document, answer),
+    item: itemOf(answer).id,
+  }));
   const deleted = tree.children('trash').map(id => itemOf({ id, title: cleanTitle(tree.get(id, 'title')) }));
   const repliedBy = (guests: readonly Guest[]) =>
     new Set(guests.flatMap(({ replies }) => Object.keys(replies)).map(nodeHashOf));
@@ -105,6 +114,7 @@ function changeFinder(
  * guest's next answer would lack it.
  */
 function offeredIn(
+  document: Document,
   { answers, winner }: ReturnType<typeof readResult>,
   guests: readonly Guest[],
   published: View | undefined,
@@ -112,7 +122,7 @@ function offeredIn(
   if (answers.length <= guestLimits.pollAnswers) return answers;
   const having = (ids: readonly string[]) => {
     const nodes = new Set(ids.map(nodeHashOf));
-    return answers.filter(answer => itemIdsOf(answer).some(id => nodes.has(nodeHashOf(id))));
+    return answers.filter(answer => itemIdsOf(document, answer).some(id => nodes.has(nodeHashOf(id))));
   };
   const answered = having(guests.flatMap(({ replies }) => Object.keys(replies)));
   const shown = having(published?.content.kind === 'poll' ? published.content.items.map(({ id }) => id) : []);
@@ -137,12 +147,16 @@ export function showPoll(
   const poll = readResult(document, directory);
   const { people } = poll;
   if (poll.by === 'tally') return 'tally';
-  const answers = offeredIn(poll, guests, published);
+  const answers = offeredIn(document, poll, guests, published);
   const more = poll.answers.length - answers.length;
   const closing = readClosing(document, [], directory);
   const changesOf = changeFinder(document, poll, showsNames ? undefined : guests);
   const lettersOf = (person: Respondent | undefined): string =>
     answers.map(({ key }) => person?.replies.get(key)?.charAt(0) ?? '-').join('');
+  const duplicatesOf = (answer: (typeof answers)[number]) => {
+    const duplicates = itemIdsOf(document, answer).slice(1);
+    return duplicates.length > 0 ? { duplicates } : {};
+  };
   const shownWith = (hasNames: boolean): Shown => ({
     content: {
       kind: 'poll',
@@ -152,7 +166,7 @@ export function showPoll(
       undecided: closing && poll.winner === undefined ? whyUndecided(poll, closing) : undefined,
       items: answers.map(answer => ({
         ...itemOf(answer),
-        ...(!showsNames && answer.duplicates?.length ? { duplicates: itemIdsOf(answer).slice(1) } : {}),
+        ...(!showsNames && duplicatesOf(answer)),
         yes: answer.voters.length,
         maybe: countOfReply(people, answer, 'maybe'),
         ...(answer.key === poll.winner?.key && { isChosen: true }),

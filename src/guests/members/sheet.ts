@@ -123,7 +123,7 @@ export function storedRequestFinder(
   documentId: DocumentId,
   decisions: Decisions,
 ): (signed: SignedAnswer, receipt: Receipt | undefined) => string[] {
-  const byNode = slotsByNode(readBookings(document, documentId).slots);
+  const byNode = slotsByNode(document, readBookings(document, documentId).slots);
   return ({ id, answer }, receipt) => {
     const stored = readGuest(document, id);
     const listed = new Set(receipt?.requests?.map(requestKeyOf));
@@ -144,8 +144,8 @@ export function storedRequestFinder(
   };
 }
 
-const slotsByNode = (slots: readonly SheetSlot[]): Map<string, SheetSlot> =>
-  new Map(slots.flatMap(slot => itemIdsOf(slot).map(id => [nodeHashOf(id), slot] as const)));
+const slotsByNode = (document: Document, slots: readonly SheetSlot[]): Map<string, SheetSlot> =>
+  new Map(slots.flatMap(slot => itemIdsOf(document, slot).map(id => [nodeHashOf(id), slot] as const)));
 
 export interface NewRequest {
   readonly wallMs: number;
@@ -162,7 +162,7 @@ export function requestReconciler(
 ): (guest: Guest) => NewRequest[] {
   const sheet = readBookings(document, documentId);
   const { slots: sheetSlots, requests } = sheet;
-  const slots = new Map(sheetSlots.flatMap(slot => itemIdsOf(slot).map(id => [id, slot] as const)));
+  const slots = new Map(sheetSlots.flatMap(slot => itemIdsOf(document, slot).map(id => [id, slot] as const)));
   const byNode = new Map([...slots].map(([id, slot]) => [nodeHashOf(id), slot]));
   const byResource = new Map(sheetSlots.map(slot => [slot.resource, slot]));
   let room = Math.min(...Object.values(roomIn(document, documentId, sheet, decisions, nowMs)));
@@ -244,7 +244,15 @@ export function* showSheet(
   const requests = new Map(sheet.requests.map(request => [request.name, request]));
   const waiters = waitersIn(document, documentId, decisions, directory);
   const conflicts = conflictsIn(document, documentId, [], resource => decisions.owners(resource));
-  const byNode = slotsByNode(sheet.slots);
+  const byNode = slotsByNode(document, sheet.slots);
+  const byResource = new Map(sheet.slots.map(slot => [slot.resource, slot]));
+  // A stored request has followed its slot through a fork, also where the slot's earlier id is ambiguous.
+  for (const guest of guests)
+    for (const request of guest.requests) {
+      const slot = byResource.get(requests.get(requestIdOf(guest, request))?.resource ?? '');
+      const node = nodeHashOf(request.item);
+      if (slot !== undefined && !byNode.has(node)) byNode.set(node, slot);
+    }
   const deleted = new Map(sheet.deleted.map(slot => [nodeHashOf(itemOf(slot).id), slot]));
   const positions = new Map<string, number>();
   const waitingCounts = new Map<string, number>();
@@ -303,7 +311,7 @@ export function* showSheet(
     if (decided?.type === 'refused') return decided.reason;
     // It was never put to the Raft group.
     const slot = slotOf(request);
-    if (slot === undefined || !itemIdsOf(slot).includes(request.item)) return undefined;
+    if (slot === undefined || !itemIdsOf(document, slot).includes(request.item)) return undefined;
     if (request.place > slot.places) return 'places';
     const stored = guest.requests.filter(one => {
       const other = slotOf(one);

@@ -24,7 +24,7 @@ function treesOf({ containers, context }: Document): Tree[] {
     key => (containers.child(key, treeKind.code)?.leaf(context) as Tree | undefined) ?? [],
   );
 }
-const hasNode = (document: Document, id: OpId): boolean =>
+export const hasNode = (document: Document, id: OpId): boolean =>
   treesOf(document).some(tree => tree.parentOf(id) !== undefined);
 
 /** `batch` has its new ids already. `document` has everything that came before it. */

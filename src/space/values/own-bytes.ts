@@ -1,6 +1,6 @@
 /** Bytes cannot be frozen, so a part of a snapshot that has some is copied for each caller of a map's `get`. */
 
-/** Frozen arrays and objects that were searched in vain. Snapshots share most of theirs. */
+/** Frozen arrays and objects that are known to hold no bytes. Snapshots share most of theirs. */
 const withoutBytes = new WeakSet<object>();
 
 /** `value` itself, unless it holds bytes. */

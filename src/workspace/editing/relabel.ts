@@ -3,6 +3,7 @@
  * device did, each would insert the new title. The stored text is then right for search, exports and programs.
  */
 import type { DocumentId } from '../../base/ids.ts';
+import { formerKeysOf } from '../../replica/documents/former-ids.ts';
 import { escapeInline } from '../../space/pages/escape.ts';
 import { linkingTexts, type LinkingSession, type LinkingText } from '../model/linking.ts';
 import { titleOf } from '../model/titles.ts';
@@ -24,10 +25,18 @@ export interface Renaming {
 /** No label follows such a title. */
 export const isBlankTitle = (title: string): boolean => title === '' || title === titleOf([]);
 
+/** Besides its key, a link names a card by its title if it was imported, or by its key before a fork. */
+export const aliasesOf = (
+  session: Pick<LinkingSession, 'valuesOf'>,
+  { documentId, key, before }: Renaming,
+): string[] =>
+  key === undefined ? [] : [slugOf(before), ...formerKeysOf(session.valuesOf(documentId).document, key)];
+
 /** `linking`: for a caller that knows them without a scan. */
 export function relabel(session: LinkingSession, renaming: Renaming, linking?: readonly LinkingText[]): void {
   const { documentId, key, isTarget = part => part === (key ?? ''), before, after } = renaming;
   if (before === after || before === '') return;
+  const aliases = aliasesOf(session, renaming);
   const texts = linking ?? linkingTexts(session, documentId);
   // An imported note is in no text yet.
   for (const { note } of texts) note?.settle();
@@ -38,11 +47,10 @@ export function relabel(session: LinkingSession, renaming: Renaming, linking?: r
     for (const { label, address, to } of inlineLinksIn(text).reverse()) {
       const target = parseAddress(address);
       if (target === undefined || (target.documentId ?? textId) !== documentId) continue;
-      // An imported link names a card by its title.
-      const isByTitle = key !== undefined && target.part === slugOf(before);
-      if (isByTitle) page.replace(label.to, to, `](${addressOfTarget({ documentId, part: key })})`);
+      const isByAlias = key !== undefined && aliases.includes(target.part);
+      if (isByAlias) page.replace(label.to, to, `](${addressOfTarget({ documentId, part: key })})`);
       if (
-        (isByTitle || isTarget(target.part)) &&
+        (isByAlias || isTarget(target.part)) &&
         shownInline(text.slice(label.from, label.to)).text === before
       )
         page.replace(label.from, label.to, escapeInline(after));

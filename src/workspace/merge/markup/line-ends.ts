@@ -87,7 +87,7 @@ export function rejoinLineEnd(page: MergePage, log: OwnLog, lineBreak: OpId): vo
     // Text is moved behind the other person's text only if it begins with a space or punctuation of its own.
     const fits = fork === position.at || /^[ ,.;:]/.test(typed);
     if (!endsLine || !fits || text.relativePosition(from, 1).id?.replicaId !== log.replicaId) continue;
-    // Whoever saw the words meant to break the line before them. A blank may be a later repair's.
+    // An author who saw the words meant to break the line before them. A blank may be a later repair's.
     const word = text.relativePosition(from + Math.max(0, typed.search(/\S/)), 1).id;
     if (word && hadSeen(log.delivered ?? [], lineBreak, word)) continue;
     page.transact(edit => edit.relocate(from, from + typed.length, position.at));

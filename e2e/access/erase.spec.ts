@@ -235,13 +235,14 @@ test('[ERASE20] [ERASE21] what was quoted, cached or attached leaves every scree
       await expect.poll(async () => markedIn(await storageOf(one))).toEqual([]);
     }
     await expect.poll(() => markedInFolder(outputDir)).toEqual([]);
-    // The host's files are encrypted, and the old link opens these. Only access lists and one-byte
-    // placeholders may be left.
+    // The host's files are encrypted, and the old link opens these. Only access lists, the keeper's
+    // empty part and one-byte placeholders may be left.
     const old = mailboxKeysOf(nobleCrypto, spaceKeysOf(nobleCrypto, invitationOf(link).secret).storage);
     for (const { name } of [old, fileMailboxKeysOf(nobleCrypto, old)])
       await expect
         .poll(
-          async () => (await readdir(join(mailboxes, name))).filter(part => !/(\.lock|-1\.part)$/.test(part)),
+          async () =>
+            (await readdir(join(mailboxes, name))).filter(part => !/(\.lock|-[01]\.part)$/.test(part)),
           soon,
         )
         .toEqual([]);

@@ -8,33 +8,24 @@
  * any other.
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
-import { batchSectionsMax } from '../../base/limits.ts';
-import { assertNever } from '../../base/assert.ts';
 import { equalBytes } from '../../base/bytes.ts';
 import type { Context, OpId } from '../../crdt/context.ts';
 import type { Counter } from '../../crdt/counter.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentBatch, DocumentChange } from '../../crdt/document/messages.ts';
 import { countBeginnings } from '../../crdt/text/beginnings.ts';
-import { decodeTextOps, encodeTextOps } from '../../crdt/text/codec.ts';
-import { encodeExtension } from '../../crdt/text/extension-codec.ts';
+import { decodeTextOps } from '../../crdt/text/codec.ts';
 import type { TextChange, TextOp } from '../../crdt/text/messages.ts';
-import { countersOf, mergeOps } from '../../crdt/text/op-log.ts';
+import { countersOf } from '../../crdt/text/op-log.ts';
 import { Text } from '../../crdt/text/text.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import { piecesOf, TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import { TextUndo, type TextReverted } from '../../crdt/undo/text-undo.ts';
 import { documentSection, textSection, type Batch, type Operations, type Section } from '../../sync/batch.ts';
 import type { Reading } from '../../sync/pasts.ts';
-import { markerFor } from './automatic-edits.ts';
+import { batchOpsBytesMax, PendingOperations } from './pending-operations.ts';
 import type { DocumentEngine } from './document-engine.ts';
 import type { Carried } from '../../sync/access/carried.ts';
-
-/**
- * Bytes of operations per batch, as `bytesAtMost` counts them; the rest of `batchBodyBytesMax` is
- * for sections.
- */
-const batchOpsBytesMax = 400 * 1024;
 
 /** Bytes of one transaction on a document: a batch holds it whole, beside the rest of a section. */
 export const transactionBytesMax = batchOpsBytesMax;
@@ -50,12 +41,6 @@ export class TransactionTooLarge extends Error {
 
 /** Documents saved at once: some ten milliseconds' worth. */
 const savedAtOnce = 256;
-
-type Pending = { readonly isAutomatic: boolean } & (
-  | { readonly type: 'text'; readonly documentId: DocumentId; readonly ops: TextOp[] }
-  /** One encoded transaction on a document. Everyone applies it whole, so it travels whole. */
-  | { readonly type: 'document'; readonly section: Section }
-);
 
 /** Someone else's edit, already applied. */
 export type Changed =
@@ -88,6 +73,7 @@ export interface SavedDocuments {
 type CarriedIn = (batch: Batch, section: Section) => readonly Carried[] | undefined;
 
 export class Documents {
+  readonly #pending: PendingOperations;
   readonly #replicaId: ReplicaId;
   readonly #engine: DocumentEngine;
   readonly #carriedIn: CarriedIn | undefined;
@@ -103,9 +89,6 @@ export class Documents {
   /** For the texts that were written in here since this replica opened. */
   readonly #undos = new Map<DocumentId, TextUndo>();
   readonly #documents = new Map<DocumentId, Document>();
-  /** Local operations that no batch holds yet, in the order of their counters. */
-  #pending: Pending[] = [];
-  #pendingFrom = 0;
   #isAutomatic = false;
   /** What has not changed since it was last saved. */
   readonly #saved = {
@@ -123,6 +106,7 @@ export class Documents {
     this.#carriedIn = carriedIn;
     this.#replicaId = replicaId;
     this.#engine = engine;
+    this.#pending = new PendingOperations(replicaId);
     this.#shared = {
       ...shared,
       forebears: name =>
@@ -221,7 +205,13 @@ export class Documents {
   }
 
   get hasPending(): boolean {
-    return this.#pending.length > 0;
+    return !this.#pending.isEmpty;
+  }
+  peekPending(): Operations[] {
+    return this.#pending.peek();
+  }
+  drainPending(): Operations {
+    return this.#pending.drain();
   }
 
   /**
@@ -331,70 +321,12 @@ export class Documents {
 
   /** `section` is applied already, and uses no counters of the log. */
   addPending(section: Section): void {
-    this.#pending.push({ type: 'document', section, isAutomatic: this.#isAutomatic });
+    this.#pending.addSection(section, this.#isAutomatic);
   }
 
   #note(documentId: DocumentId, ops: readonly TextOp[]): void {
     this.#saved.texts.delete(documentId);
-    if (ops.length === 0) return;
-    const last = this.#pending.at(-1);
-    const isAutomatic = this.#isAutomatic;
-    if (last?.type === 'text' && last.documentId === documentId && last.isAutomatic === isAutomatic)
-      for (const op of ops) last.ops.push(op);
-    else this.#pending.push({ type: 'text', documentId, ops: [...ops], isAutomatic });
-  }
-
-  /** The bodies of the batches that all pending work would fill. It stays pending. */
-  peekPending(): Operations[] {
-    const [pending, from] = [this.#pending, this.#pendingFrom];
-    this.#pending = pending.map(one => (one.type === 'text' ? { ...one, ops: [...one.ops] } : one));
-    const bodies: Operations[] = [];
-    while (this.hasPending) bodies.push(this.drainPending());
-    [this.#pending, this.#pendingFrom] = [pending, from];
-    return bodies;
-  }
-
-  /** Removes and returns as much pending work as one batch may hold. */
-  drainPending(): Operations {
-    const sections: Section[] = [];
-    const firstCounter = this.#pendingFrom;
-    let room = batchOpsBytesMax;
-    let next = this.#pending[0];
-    while (next !== undefined && room > 0 && sections.length + Number(next.isAutomatic) < batchSectionsMax) {
-      if (next.type === 'document') {
-        const { operations } = next.section;
-        if (sections.length > 0 && operations.length > room) break;
-        if (next.isAutomatic) sections.push(markerFor(next.section.documentId, this.#replicaId));
-        sections.push(next.section);
-        room -= operations.length;
-        this.#pending.shift();
-        next = this.#pending[0];
-        continue;
-      }
-      const taken: TextOp[] = [];
-      let at = 0;
-      for (; at < next.ops.length && room > 0; at++) {
-        const op = next.ops[at];
-        if (op === undefined) break;
-        const cost = bytesAtMost(op);
-        if (cost > room) break;
-        taken.push(op);
-        room -= cost;
-      }
-      if (taken.length === 0) break;
-      const counters = countersOf(taken);
-      const operations = encodeTextOps(mergeOps(taken), this.#replicaId, this.#pendingFrom);
-      if (next.isAutomatic) sections.push(markerFor(next.documentId, this.#replicaId));
-      sections.push({ documentId: next.documentId, kind: textSection, counters, operations });
-      this.#pendingFrom += counters;
-      if (at < next.ops.length) {
-        next.ops.splice(0, at);
-        break;
-      }
-      this.#pending.shift();
-      next = this.#pending[0];
-    }
-    return { type: 'operations', firstCounter, sections };
+    this.#pending.addText(documentId, ops, this.#isAutomatic);
   }
 
   /**
@@ -429,7 +361,7 @@ export class Documents {
         for (const carried of this.#carriedIn?.(batch, section) ?? [])
           report(section, this.applyCarried(carried));
     }
-    if (author === this.#replicaId && this.#pending.length === 0) this.goOnAt(counter);
+    if (author === this.#replicaId && this.#pending.isEmpty) this.goOnAt(counter);
   }
 
   /** A card's note has another id once its card has one. */
@@ -464,7 +396,7 @@ export class Documents {
   /** A log has our own operations up to `counter`. */
   goOnAt(counter: number): void {
     this.#counter.next = Math.max(this.#counter.next, counter);
-    this.#pendingFrom = this.#counter.next;
+    this.#pending.firstCounter = this.#counter.next;
   }
 
   #applyText(section: Section, author: ReplicaId, firstCounter: number, reading?: Reading): Changed | string {
@@ -508,23 +440,4 @@ function written(
 ): ReadonlyMap<DocumentId, Uint8Array> {
   const kept = [...saved].filter(([, bytes]) => !equalBytes(bytes, empty));
   return new Map(kept.sort(([a], [b]) => (a < b ? -1 : 1)));
-}
-
-/**
- * The size of an encoded operation: its header, lengths and position and, once per section, its replica's
- * name, with room to spare.
- */
-function bytesAtMost(op: TextOp): number {
-  switch (op.type) {
-    case 'insert':
-      return 48 + 3 * op.text.length;
-    case 'delete':
-      return 48;
-    case 'mark':
-    case 'restore':
-    case 'unknown':
-      return 48 + encodeExtension(op).bytes.length;
-    default:
-      return assertNever(op);
-  }
 }

@@ -1,7 +1,8 @@
 /** Guest links on whole runtimes in virtual time. The stand-in cipher hides nothing; formats.test.ts has the real one. */
 import { expect, test, vi } from 'vitest';
 import { firstPageIdOf, type DocumentId } from '../base/ids.ts';
-import { addSlotNode, addRequest, readBookings, sheetTree } from '../services/bookings/booking-sheet.ts';
+import { readBookings, sheetTree } from '../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest } from '../services/bookings/sheet-edits.ts';
 import { diskOf, mailboxesOf } from '../sim/year/erasures.ts';
 import { itemsOf, openAsGuest } from '../sim/year/guest.ts';
 import { addGuestDocuments, pollId, shiftsId } from '../sim/year/guests.ts';

@@ -1,7 +1,8 @@
 /** Walks the declared fields. A new one fails here until it has a sample that shows everywhere. */
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
-import { addSlotNode, addRequest, readBookings } from '../../services/bookings/booking-sheet.ts';
+import { readBookings } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest } from '../../services/bookings/sheet-edits.ts';
 import { joinWaitingList } from '../../services/bookings/waiting-list.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { guestIdPrefix, type DeviceId, type DocumentId } from '../../base/ids.ts';
-import { addSlotNode, addRequest, readBookings } from '../../services/bookings/booking-sheet.ts';
+import { readBookings } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest } from '../../services/bookings/sheet-edits.ts';
 import { joinWaitingList, moveUp } from '../../services/bookings/waiting-list.ts';
 import { requestIdOf, withdrawRequest } from '../../guests/members/guest-requests.ts';
 import { reconcile } from '../../guests/members/intake.ts';

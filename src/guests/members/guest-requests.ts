@@ -1,7 +1,8 @@
 /** Guests' requests as an organiser reads them: their replies, which came late, and what each has done. */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import { noReply, type SheetReply } from '../../base/sheet-reply.ts';
-import { deviceOf, markWithdrawn, type SheetSlot } from '../../services/bookings/booking-sheet.ts';
+import { deviceOf, type SheetSlot } from '../../services/bookings/booking-sheet.ts';
+import { markWithdrawn } from '../../services/bookings/sheet-edits.ts';
 import { memberReplyOf, type SignUpClosing } from '../../services/bookings/sign-up.ts';
 import {
   isPromoted,

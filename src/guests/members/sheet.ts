@@ -5,7 +5,6 @@
  */
 import { isGuestId, type DocumentId } from '../../base/ids.ts';
 import {
-  addRequest,
   confirmedOf,
   ownersOf,
   readBookings,
@@ -15,6 +14,7 @@ import {
   type Decisions,
   type BookingRequest,
 } from '../../services/bookings/booking-sheet.ts';
+import { addRequest } from '../../services/bookings/sheet-edits.ts';
 import { clashingRequests } from '../../services/bookings/clashes.ts';
 import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { rivalsAhead, undecided } from '../../services/bookings/forecast.ts';

@@ -12,14 +12,8 @@ import { primaryTab } from '../../replica/raft-group/primary-tab.ts';
 import { RaftGroup } from '../../replica/raft-group/raft-group.ts';
 import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
 import type { World } from '../../sim/sync/world.ts';
-import {
-  addSlotNode,
-  addRequest,
-  readShownSlots,
-  readRequests,
-  markWithdrawn,
-  type BookingRequest,
-} from '../../services/bookings/booking-sheet.ts';
+import { readShownSlots, readRequests, type BookingRequest } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest, markWithdrawn } from '../../services/bookings/sheet-edits.ts';
 import { awaitedOf, requestStrings } from '../../ui/booking-strings.ts';
 import { DecidedRequests } from '../../services/bookings/decided-requests.ts';
 import { isAmong, RequestSubmitter } from '../../services/bookings/request-submitter.ts';

@@ -6,13 +6,8 @@ import { isSwitchedOff } from '../../app/runtime/network-switch.ts';
 import { documentHref } from '../../app/session/route.ts';
 import { toHex } from '../../base/bytes.ts';
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
-import {
-  addRequest,
-  markWithdrawn,
-  readBookings,
-  shownState,
-  type BookingSheet,
-} from '../../services/bookings/booking-sheet.ts';
+import { readBookings, shownState, type BookingSheet } from '../../services/bookings/booking-sheet.ts';
+import { addRequest, markWithdrawn } from '../../services/bookings/sheet-edits.ts';
 import { changeTags, readBoard } from '../../workspace/model/board.ts';
 import { readCatalogue, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { count, readPoll } from '../../workspace/model/poll.ts';

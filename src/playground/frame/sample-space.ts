@@ -1,7 +1,7 @@
 /** The space that the playground begins with. */
 import type { LocalSession } from '../../app/runtime/local-session.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import { addSlotNode } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode } from '../../services/bookings/sheet-edits.ts';
 import type { VoterCount } from '../../services/bookings/who-confirms.ts';
 import { addCard, addColumn, changeTags } from '../../workspace/model/board.ts';
 import { addDocument, nameSpace } from '../../workspace/model/catalogue.ts';

@@ -4,16 +4,8 @@ import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import type { RaftGroupView } from '../../replica/raft-group/view.ts';
 import { awaitedOf, decidingStrings, requestStrings, wouldCopyHelp } from '../../ui/booking-strings.ts';
-import {
-  addSlotNode,
-  addPlaces,
-  addRequest,
-  confirmedOf,
-  readBookings,
-  sheetTree,
-  markWithdrawn,
-  type SheetSlot,
-} from './booking-sheet.ts';
+import { confirmedOf, readBookings, sheetTree, type SheetSlot } from './booking-sheet.ts';
+import { addSlotNode, addPlaces, addRequest, markWithdrawn } from './sheet-edits.ts';
 import { bookingsAsMarkdown } from '../../workspace/export/sheet-export.ts';
 import { restoreNode, trashNode } from '../../workspace/model/edits.ts';
 

@@ -10,7 +10,6 @@
  * unless it is confirmed. It is unrelated to a **held ticket**, a place that a device has booked ahead for
  * offline sign-up.
  */
-import { toHex } from '../../base/bytes.ts';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { isId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -21,9 +20,9 @@ import { perDocument } from '../../crdt/views/per-document.ts';
 import { TreeView, type ViewNode } from '../../crdt/views/tree-view.ts';
 import type { WishState } from '../../replica/raft-group/client.ts';
 import { shared } from '../../base/sharing.ts';
-import { byTime, decodeSpan, encodeSpan, type Dated, groupDuplicates } from '../../base/time-span.ts';
+import { byTime, decodeSpan, type Dated, groupDuplicates } from '../../base/time-span.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
-import { pickSlotValues, readSlotValues, type OrSlotValueKey, type SlotValues } from './slot-values.ts';
+import { readSlotValues, type SlotValues } from './slot-values.ts';
 
 /**
  * The places of one slot, such as a hall's seats. Each may be drawn as a button, which bounds their number.
@@ -120,7 +119,7 @@ export function resourceIn(document: Document, documentId: DocumentId, key: stri
   return resourceOf(documentId, typeof former === 'string' ? former : key);
 }
 
-function placesOf(value: Value | undefined): number {
+export function placesOf(value: Value | undefined): number {
   return typeof value === 'number' && value >= 1 ? Math.min(placesMax, Math.floor(value)) : 1;
 }
 
@@ -390,94 +389,6 @@ export function profileOf(value: Value | undefined): readonly [who: string, colo
   const [name, colour] = Array.isArray(value) ? (value as readonly Value[]) : [];
   const hue = typeof colour === 'number' && colour >= 1 && colour <= 12 ? Math.floor(colour) : 1;
   return [cleanTitle(name) || 'Someone', hue];
-}
-
-export function addSlotNode(
-  document: Document,
-  {
-    title,
-    kind,
-    places,
-    when,
-    ...rest
-  }: Pick<SheetSlot, OrSlotValueKey<'title' | 'kind' | 'places' | 'when'>>,
-): OpId {
-  const tree = nodes(document);
-  return tree.create(
-    { parent: 'root', index: tree.countIn('root') },
-    {
-      title: cleanTitle(title),
-      kind,
-      places: placesOf(places),
-      ...(when && { when: encodeSpan(when) }),
-      ...pickSlotValues(rest),
-    },
-  );
-}
-
-export function addPlaces(document: Document, { id, places }: SheetSlot, more: number): void {
-  const tree = nodes(document);
-  if (!tree.isDeleted(id)) tree.set(id, 'places', placesOf(places + more));
-}
-
-/** `random`: 8 bytes, or the id of a ticket that this device holds. */
-export function addRequest(
-  document: Document,
-  request: {
-    readonly deviceId: DeviceId;
-    readonly who: string;
-    readonly colour: number;
-    readonly slot: SheetSlot;
-    readonly place: number;
-    readonly isHeld?: boolean;
-    readonly wallMs?: number;
-    readonly turn?: number | undefined;
-    readonly waitsForTickets?: boolean;
-    readonly random: Uint8Array | string;
-  },
-): string {
-  const { random } = request;
-  const name = typeof random === 'string' ? random : `${request.deviceId}.${toHex(random.subarray(0, 8))}`;
-  const entry = document.map('wishes').map(name);
-  pointRequest(document, name, request.slot, request.place);
-  entry.set('who', [request.who, request.colour]);
-  if (request.wallMs !== undefined) entry.set('at', request.wallMs);
-  if (request.turn !== undefined) entry.set('turn', request.turn);
-  if (request.waitsForTickets === true && request.slot.kind === 'tickets') entry.set('waits', true);
-  if (request.isHeld === true) entry.set('held', true);
-  return name;
-}
-
-export function pointRequest(
-  document: Document,
-  name: string,
-  { key, pool }: SheetSlot,
-  place: number,
-): void {
-  const entry = document.map('wishes').map(name);
-  entry.set('for', pool?.key ?? key);
-  entry.set('place', pool?.place ?? place);
-}
-
-/** Makes new holds the parts of one booking. To be called in the transaction that adds them. */
-export function joinRequests(document: Document, names: readonly string[]): void {
-  for (const name of names)
-    document
-      .map('wishes')
-      .map(name)
-      .set('together', names[0] ?? name);
-}
-export function confirmRequest(document: Document, name: string): void {
-  document.map('wishes').map(name).set('wanted', true);
-}
-/** `release`: the signed statement, if another device than its author's withdraws it. */
-export function markWithdrawn(document: Document, name: string, release?: Uint8Array): void {
-  const entry = document.map('wishes').map(name);
-  if (release !== undefined) entry.set('release', release);
-  entry.set('withdrawn', true);
-}
-export function dismissRequest(document: Document, name: string): void {
-  document.map('wishes').map(name).set('away', true);
 }
 
 /** Which request has which place, confirmed or held. */

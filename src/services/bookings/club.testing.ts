@@ -7,7 +7,8 @@ import type { Document } from '../../crdt/document/document.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import { Groups, type Tab } from '../../sim/raft-group/groups.ts';
 import { datedTitle, encodeSpan, type Dated } from '../../base/time-span.ts';
-import { addRequest, readBookings, sheetTree } from './booking-sheet.ts';
+import { readBookings, sheetTree } from './booking-sheet.ts';
+import { addRequest } from './sheet-edits.ts';
 import { slotEdits } from './dated-slots.ts';
 import { RequestSubmitter } from './request-submitter.ts';
 

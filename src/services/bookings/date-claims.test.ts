@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
 import { syncAll } from '../../crdt/document/shared.testing.ts';
-import { readBookings, sheetTree, markWithdrawn } from './booking-sheet.ts';
+import { readBookings, sheetTree } from './booking-sheet.ts';
+import { markWithdrawn } from './sheet-edits.ts';
 import { club, sheetId } from './club.testing.ts';
 import { setOfflineSignUp } from './held-tickets.ts';
 

@@ -18,7 +18,6 @@ import { groupDuplicates, identityOf } from '../../base/time-span.ts';
 import {
   largest,
   ownersOf,
-  pointRequest,
   poolResolver,
   readSlots,
   sheetTree,
@@ -26,6 +25,7 @@ import {
   type Decisions,
   type BookingRequest,
 } from './booking-sheet.ts';
+import { pointRequest } from './sheet-edits.ts';
 
 /** How long an unused claim is respected while the edit that it names has not arrived. Its author may be lost. */
 const patienceMs = 60_000;

@@ -12,7 +12,8 @@ import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { datedTitle, encodeSpan, spanText, type Dated } from '../../base/time-span.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
-import { addSlotNode, placesMax, sheetTree } from './booking-sheet.ts';
+import { placesMax, sheetTree } from './booking-sheet.ts';
+import { addSlotNode } from './sheet-edits.ts';
 import { pickSlotValues, type SlotValues } from './slot-values.ts';
 
 /** Series leave this many resources to pools, single slots and tickets. */

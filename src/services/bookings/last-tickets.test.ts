@@ -1,6 +1,6 @@
 /** A ticket request waits while an online device is about to return tickets. */
 import { expect, test } from 'vitest';
-import { markWithdrawn } from './booking-sheet.ts';
+import { markWithdrawn } from './sheet-edits.ts';
 import { club } from './club.testing.ts';
 import { releaseTickets, setOfflineSignUp } from './held-tickets.ts';
 

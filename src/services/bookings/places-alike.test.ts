@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { documentOf } from '../../crdt/document/shared.testing.ts';
-import { addSlotNode, addRequest, readShownSlots } from './booking-sheet.ts';
+import { readShownSlots } from './booking-sheet.ts';
+import { addSlotNode, addRequest } from './sheet-edits.ts';
 import { PlacesAlike } from './places-alike.ts';
 
 const sheetId = 'a'.repeat(32) as DocumentId;

@@ -4,7 +4,8 @@ import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { openSession, type TestSession } from '../../app/testing/session.ts';
 import { device } from '../../app/testing/plain-status.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
-import { addSlotNode, addRequest, readBookings, markWithdrawn } from './booking-sheet.ts';
+import { readBookings } from './booking-sheet.ts';
+import { addSlotNode, addRequest, markWithdrawn } from './sheet-edits.ts';
 import { sheetsOf } from '../../space/services/bookings.ts';
 import { isAmong, RequestSubmitter } from './request-submitter.ts';
 

@@ -8,17 +8,16 @@ import type { Document } from '../../crdt/document/document.ts';
 import type { Fence, RaftGroupClient, RefusalReason, WishState } from '../../replica/raft-group/client.ts';
 import { releaseKeyOf } from '../../replica/raft-group/person-keys.ts';
 import {
-  confirmRequest,
   deviceOf,
   earlier,
   ownersOf,
   poolResolver,
   readShownSlots,
   readSlots,
-  markWithdrawn,
   type SheetSlot,
   type BookingRequest,
 } from './booking-sheet.ts';
+import { confirmRequest, markWithdrawn } from './sheet-edits.ts';
 import { DateClaims } from './date-claims.ts';
 import type { DeciderDuty, Duty } from './decider-duty.ts';
 import { judge, limitOf, type SheetFacts, type SlotFacts, type Verdict } from './sheet-rules.ts';

@@ -9,17 +9,8 @@ import type { Result } from '../../consensus/machine/commands.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { documentOf, syncAll } from '../../crdt/document/shared.testing.ts';
 import { EventHeap } from '../../base/event-heap.ts';
-import {
-  addSlotNode,
-  addRequest,
-  confirmedOf,
-  joinRequests,
-  readShownSlots,
-  readRequests,
-  sheetTree,
-  markWithdrawn,
-  type SheetSlot,
-} from './booking-sheet.ts';
+import { confirmedOf, readShownSlots, readRequests, sheetTree, type SheetSlot } from './booking-sheet.ts';
+import { addSlotNode, addRequest, joinRequests, markWithdrawn } from './sheet-edits.ts';
 import { nextStep } from './together.ts';
 import { RequestSubmitter } from './request-submitter.ts';
 

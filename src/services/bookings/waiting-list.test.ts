@@ -8,16 +8,8 @@ import { resourcesMax } from '../../base/limits.ts';
 import { Bookings } from '../../consensus/machine/bookings.ts';
 import { restoreNode, trashNode } from '../../workspace/model/edits.ts';
 import type { Dated } from '../../base/time-span.ts';
-import {
-  addSlotNode,
-  addRequest,
-  confirmedOf,
-  readShownSlots,
-  readBookings,
-  readRequests,
-  sheetTree,
-  markWithdrawn,
-} from './booking-sheet.ts';
+import { confirmedOf, readShownSlots, readBookings, readRequests, sheetTree } from './booking-sheet.ts';
+import { addSlotNode, addRequest, markWithdrawn } from './sheet-edits.ts';
 import { fitOf, resourcesIn, slotEdits } from './dated-slots.ts';
 import { isWaiting, joinWaitingList, leaveWaitingList, moveUp, readWaiters } from './waiting-list.ts';
 

@@ -14,18 +14,16 @@ import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import {
-  addRequest,
   deviceOf,
   ownersOf,
   profileOf,
-  dismissRequest,
   readSlots,
   resourceIn,
   wallMsOf,
-  markWithdrawn,
   type SheetSlot,
   type Decisions,
 } from './booking-sheet.ts';
+import { addRequest, dismissRequest, markWithdrawn } from './sheet-edits.ts';
 
 export interface Waiter {
   /** The id of its first attempt, or `singleEntryOf` its only one. */

@@ -1,11 +1,7 @@
 /** A tab's Raft group and booking services, on one sheet of slots. */
 import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
-import {
-  addSlotNode,
-  addRequest,
-  readShownSlots,
-  readRequests,
-} from '../../services/bookings/booking-sheet.ts';
+import { readShownSlots, readRequests } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest } from '../../services/bookings/sheet-edits.ts';
 import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import type { RaftGroupClient } from '../../replica/raft-group/client.ts';
 import type { ValuesSession } from '../../space/document-sessions.ts';

@@ -1,12 +1,7 @@
 /** The club's booking sheet, and what "Confirmed" must mean. */
 import type { DocumentId } from '../../base/ids.ts';
-import {
-  addSlotNode,
-  addRequest,
-  readShownSlots,
-  readRequests,
-  markWithdrawn,
-} from '../../services/bookings/booking-sheet.ts';
+import { readShownSlots, readRequests } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest, markWithdrawn } from '../../services/bookings/sheet-edits.ts';
 import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { SignedEpochRecord } from '../../replica/raft-group/epoch-record.ts';

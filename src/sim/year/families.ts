@@ -6,7 +6,8 @@
 import { assert, assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { addSlotNode, readBookings, sheetTree } from '../../services/bookings/booking-sheet.ts';
+import { readBookings, sheetTree } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode } from '../../services/bookings/sheet-edits.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { GuestClient } from '../../guests/client.ts';
 import { forecastOf } from '../../guests/forecast.ts';

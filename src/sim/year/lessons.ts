@@ -5,7 +5,8 @@
 import { assert, assertNever } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { addSlotNode, addRequest, readShownSlots } from '../../services/bookings/booking-sheet.ts';
+import { readShownSlots } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest } from '../../services/bookings/sheet-edits.ts';
 import { setOfflineSignUp } from '../../services/bookings/held-tickets.ts';
 import { serveUnattended } from '../../guests/members/unattended.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';

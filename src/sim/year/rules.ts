@@ -7,14 +7,8 @@ import { assert, assertNever } from '../../base/assert.ts';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { stands } from '../../guests/person.ts';
-import {
-  addRequest,
-  addSlotNode,
-  markWithdrawn,
-  readBookings,
-  sheetTree,
-  type BookingRequest,
-} from '../../services/bookings/booking-sheet.ts';
+import { readBookings, sheetTree, type BookingRequest } from '../../services/bookings/booking-sheet.ts';
+import { addRequest, addSlotNode, markWithdrawn } from '../../services/bookings/sheet-edits.ts';
 import { setOfflineSignUp } from '../../services/bookings/held-tickets.ts';
 import { limitOf } from '../../services/bookings/sheet-rules.ts';
 import { isPromoted, isWaiting, joinWaitingList, readWaiters } from '../../services/bookings/waiting-list.ts';

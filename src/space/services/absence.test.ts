@@ -1,7 +1,8 @@
 /** Bookings, files, persons and key rotations among members who are never online together. */
 import { expect, test } from 'vitest';
 import type { DocumentId } from '../../base/ids.ts';
-import { addSlotNode, addRequest, readShownSlots } from '../../services/bookings/booking-sheet.ts';
+import { readShownSlots } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest } from '../../services/bookings/sheet-edits.ts';
 import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { MemoryBlob } from '../../sim/year/file-store.ts';
 import { Member } from '../../sim/year/member.ts';

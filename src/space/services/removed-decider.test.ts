@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { addRequest, readBookings } from '../../services/bookings/booking-sheet.ts';
+import { readBookings } from '../../services/bookings/booking-sheet.ts';
+import { addRequest } from '../../services/bookings/sheet-edits.ts';
 import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { goodLine } from '../../sim/year/device.ts';
 import { addGuestDocuments, shiftsId } from '../../sim/year/guests.ts';

@@ -4,12 +4,8 @@ import { knownKinds } from '../../base/document-kinds.ts';
 import { noReply } from '../../base/sheet-reply.ts';
 import type { Answerable } from '../../guests/members/intake.ts';
 import { itemOf } from '../../guests/members/items.ts';
-import {
-  addSlotNode,
-  addRequest,
-  readShownSlots,
-  readRequests,
-} from '../../services/bookings/booking-sheet.ts';
+import { readShownSlots, readRequests } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest } from '../../services/bookings/sheet-edits.ts';
 import { closingKey, sharedQuestionKey } from '../../services/bookings/sign-up.ts';
 import { opKey } from '../../crdt/context.ts';
 import { cancelFor, answerFor, bookFor, type Entry } from '../../guests/members/on-behalf.ts';

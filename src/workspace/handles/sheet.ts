@@ -1,8 +1,6 @@
 /** The public handle of a booking sheet, and its snapshots. */
 import { resourcesMax } from '../../base/limits.ts';
 import {
-  addSlotNode,
-  addRequest,
   slotKinds,
   confirmedOf,
   earlier,
@@ -11,11 +9,11 @@ import {
   sheetTree,
   shownState,
   turnAfter,
-  markWithdrawn,
   type SheetSlot,
   type BookingRequest,
   type BookingSheet,
 } from '../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest, markWithdrawn } from '../../services/bookings/sheet-edits.ts';
 import { limitOf } from '../../services/bookings/sheet-rules.ts';
 import { closingOf } from '../../services/bookings/sign-up.ts';
 import { RequestIndex } from '../../services/bookings/request-index.ts';

@@ -8,12 +8,8 @@ import { takesLists } from '../takes-lists.ts';
 import { draftField, submitDraft } from '../../../ui/field.ts';
 import type { Editing } from '../editing.ts';
 import { strings } from './strings.ts';
-import {
-  addSlotNode,
-  slotKinds,
-  placesMax,
-  type SlotKind,
-} from '../../../services/bookings/booking-sheet.ts';
+import { slotKinds, placesMax, type SlotKind } from '../../../services/bookings/booking-sheet.ts';
+import { addSlotNode } from '../../../services/bookings/sheet-edits.ts';
 
 const placesOffered = 12;
 

@@ -21,12 +21,8 @@ import { shownReply } from './shown-replies.ts';
 import { strings } from './strings.ts';
 import { literal, literalLines } from '../../../workspace/export/literal.ts';
 import { type Table, markdownTable } from '../../../workspace/export/tables.ts';
-import {
-  addSlotNode,
-  confirmedOf,
-  shownState,
-  type SheetSlot,
-} from '../../../services/bookings/booking-sheet.ts';
+import { confirmedOf, shownState, type SheetSlot } from '../../../services/bookings/booking-sheet.ts';
+import { addSlotNode } from '../../../services/bookings/sheet-edits.ts';
 import { slotEdits } from '../../../services/bookings/dated-slots.ts';
 import { spanAsJson } from '../dates/json.ts';
 import { askedText, requestsOf, seatOf, exportedWording } from './requests.ts';

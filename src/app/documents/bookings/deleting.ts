@@ -4,7 +4,8 @@
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { RaftGroupSession } from '../../session/raft-group-session.ts';
-import { dismissRequest, type BookingSheet } from '../../../services/bookings/booking-sheet.ts';
+import type { BookingSheet } from '../../../services/bookings/booking-sheet.ts';
+import { dismissRequest } from '../../../services/bookings/sheet-edits.ts';
 import type { SheetRequests } from './slot-state.ts';
 import { strings } from './strings.ts';
 import type { Editing } from '../editing.ts';

@@ -4,13 +4,13 @@
  * has asked for. A booked slot keeps its node, and `fewer-places.ts` enforces the lower number.
  */
 import {
-  addSlotNode,
   deviceOf,
   ownersOf,
   placesMax,
   sheetTree,
   type SheetSlot,
 } from '../../../services/bookings/booking-sheet.ts';
+import { addSlotNode } from '../../../services/bookings/sheet-edits.ts';
 import { isOpen } from '../../../workspace/model/sheet.ts';
 import type { EditRequest } from '../dates/edit-dates.ts';
 import type { Editing } from '../editing.ts';

@@ -9,7 +9,8 @@ import {
   sharesReplies,
 } from '../../../services/bookings/sign-up.ts';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
-import { addSlotNode, addRequest, readBookings } from '../../../services/bookings/booking-sheet.ts';
+import { readBookings } from '../../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest } from '../../../services/bookings/sheet-edits.ts';
 import { datedTitle } from '../../../base/time-span.ts';
 import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { documentHref } from '../../session/route.ts';

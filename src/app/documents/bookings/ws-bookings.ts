@@ -43,21 +43,23 @@ import { awaitedOf, noRoomStrings, type RequestStrings } from '../../../ui/booki
 import { conflictsIn } from '../../../services/bookings/conflicts.ts';
 import { RaftGroupController } from './raft-group-controller.ts';
 import {
-  addPlaces,
-  addRequest,
-  confirmRequest,
-  joinRequests,
   placesMax,
-  dismissRequest,
   readShownSlots,
   readBookings,
   turnAfter,
-  markWithdrawn,
   type SheetSlot,
   type SlotKind,
   type BookingSheet,
   type BookingRequest,
 } from '../../../services/bookings/booking-sheet.ts';
+import {
+  addPlaces,
+  addRequest,
+  confirmRequest,
+  joinRequests,
+  dismissRequest,
+  markWithdrawn,
+} from '../../../services/bookings/sheet-edits.ts';
 import { readersSheet } from './readers-sheet.ts';
 import { Selection, type Chosen } from './selection.ts';
 import { deletedOf } from './deleting.ts';

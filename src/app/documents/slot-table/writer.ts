@@ -1,7 +1,8 @@
 /** Adds the items of a list to a sheet or a poll, with their dates. Both return sentences for the person. */
 import type { DocumentId } from '../../../base/ids.ts';
 import { resourcesMax } from '../../../base/limits.ts';
-import { addSlotNode, readBookings } from '../../../services/bookings/booking-sheet.ts';
+import { readBookings } from '../../../services/bookings/booking-sheet.ts';
+import { addSlotNode } from '../../../services/bookings/sheet-edits.ts';
 import { fitOf, slotEdits } from '../../../services/bookings/dated-slots.ts';
 import { identityOf, type Dated } from '../../../base/time-span.ts';
 import { readCatalogue } from '../../../workspace/model/catalogue.ts';

@@ -2,7 +2,8 @@
 import { assert } from '../../../base/assert.ts';
 import { SeededRandom } from '../../../base/random.ts';
 import { datedTitle } from '../../../base/time-span.ts';
-import { addSlotNode, sheetTree } from '../../../services/bookings/booking-sheet.ts';
+import { sheetTree } from '../../../services/bookings/booking-sheet.ts';
+import { addSlotNode } from '../../../services/bookings/sheet-edits.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import { addDocument } from '../../../workspace/model/catalogue.ts';
 import { restoreNode, trashNode } from '../../../workspace/model/edits.ts';

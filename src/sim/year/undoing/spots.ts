@@ -1,12 +1,8 @@
 /** The things in a class's space that people change and react to. Each reads as one value, which is empty if it is deleted. */
 import { assert } from '../../../base/assert.ts';
 import type { DocumentId } from '../../../base/ids.ts';
-import {
-  addSlotNode,
-  addRequest,
-  readShownSlots,
-  sheetTree,
-} from '../../../services/bookings/booking-sheet.ts';
+import { readShownSlots, sheetTree } from '../../../services/bookings/booking-sheet.ts';
+import { addSlotNode, addRequest } from '../../../services/bookings/sheet-edits.ts';
 import { opKey, type OpId } from '../../../crdt/context.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { addCard, addColumn, boardTree } from '../../../workspace/model/board.ts';

@@ -14,7 +14,7 @@ export function drawnIn(root: Element): Drawn {
   const textOf = (node: Node): string => {
     if (!(node instanceof Element))
       return node instanceof Text ? node.data.replace(/[\u2060\u200b]/g, '') : '';
-    if (node.matches('.cm-conflicts ~ span, .cm-peer-caret, [aria-hidden=true]')) return '';
+    if (node.matches('.cm-conflicts ~ span, .cm-peer-caret, .cm-removed, [aria-hidden=true]')) return '';
     return node.localName === 'br' ? '\n' : [...node.childNodes].map(textOf).join('');
   };
   const cellOf = (cell: Element): string =>
@@ -38,7 +38,7 @@ export function drawnIn(root: Element): Drawn {
         line.text += part;
         line.isCode ||= Boolean(node.parentElement?.closest('code'));
       }
-    else if (node instanceof Element && !node.matches('.by, .md-dot, .md-hash, .cm-placeholder')) {
+    else if (node instanceof Element && !node.matches('.by, .md-dot, .md-hash, .cm-placeholder, .cm-removed')) {
       const isBlock = node.matches('div, p, li, pre, br, h1, h2, h3, h4, h5, h6');
       if (isBlock && line.text !== '') endLine();
       const list = node.parentElement;

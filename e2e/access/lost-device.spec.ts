@@ -228,6 +228,8 @@ test('[LOCK33] rejecting a thief’s recovery code says that it has revoked the 
   await makeCode(thief.page, ...replaceCode);
   await expect.poll(codesInGarden).toBe(0);
   await page.setViewportSize({ width: 390, height: 800 });
+  // Ending the printed code is a key rotation without one of the admins, so it comes as an offer (LOCK26).
+  await press(page, 'Keep access as it is');
   await press(page, 'Report a lost device…');
   await page.getByRole('checkbox', { name: /^Your / }).check();
   await press(page, 'Remove it everywhere');

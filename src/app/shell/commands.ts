@@ -252,7 +252,7 @@ export const localKeys: readonly {
       { keys: '$mod+Z', does: strings.undoWhatYou },
       { keys: isApple ? '$mod+Shift+Z' : '$mod+Shift+Z $mod+Y', does: strings.redo },
       { keys: 'Shift+F2', does: strings.commentOnSelection },
-      { keys: '$mod+Click $mod+Enter', does: strings.openLink },
+      { keys: 'Click $mod+Enter', does: strings.openLink },
     ],
   },
   {

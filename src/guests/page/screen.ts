@@ -34,6 +34,7 @@ function hostLine(): TemplateResult | typeof nothing {
 
 export function showMessage(root: HTMLElement, message: string): void {
   document.title = 'Peerloom';
+  document.documentElement.classList.remove('system-fonts');
   render(
     html`${headerOf('Peerloom', undefined)}
       <div class="body">

@@ -34,8 +34,9 @@ class Head extends WidgetType {
     const head = document.createElement('span');
     head.className = 'code-head';
     head.dataset.language = this.#name;
-    const button = head.appendChild(document.createElement('button'));
-    Object.assign(button, { type: 'button', ariaLabel: linkStrings.copy, tabIndex: -1 });
+    // With a real button in the selection, Chromium ends a composition after its first letter.
+    const button = head.appendChild(document.createElement('span'));
+    Object.assign(button, { role: 'button', ariaLabel: linkStrings.copy });
     button.addEventListener('mousedown', event => event.preventDefault());
     button.addEventListener('click', () => {
       const block = nodeAround(view.state, view.posAtDOM(head), /^FencedCode$/);
@@ -210,7 +211,7 @@ const theme = EditorView.theme({
     font: '400 12.5px/30px var(--ui)',
     pointerEvents: 'none',
   },
-  '.md-code-box .code-head button': { pointerEvents: 'auto' },
+  '.md-code-box .code-head :is(button, span)': { pointerEvents: 'auto' },
   // The fence shows while it is edited.
   '.md-opening:not(.md-fence) .code-head::before': { content: '""' },
 });

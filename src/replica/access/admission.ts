@@ -56,15 +56,15 @@ export class Admission {
     this.notify();
   }
 
-  /** A reader's gate admits nothing before it knows the floor, so the log is still empty then. */
+  /** A reader's gate admits nothing before it knows the floor, so the log has only its own certificate then. */
   startAtFloor(): void {
     const { config, log, devices, inbox, writeQueue } = this.#context;
     const { gate } = config;
     if (gate?.isAboveFloor !== true || gate.floor === undefined || log.floor !== undefined) return;
     log.startAt(gate.floor);
-    writeQueue.holdsAll(log.clock);
-    for (const id of log.frontier) writeQueue.heads.add(id);
-    for (const { name, deviceKey } of gate.floor.fields.logs) {
+    writeQueue.holdsAll(gate.floor.clock);
+    for (const { name, deviceKey, id, isHead } of gate.floor.fields.logs) {
+      if (isHead) writeQueue.heads.add(id);
       devices.certify(name, deviceKey);
       inbox.certified(name);
     }

@@ -18,7 +18,7 @@ import { bytesIn } from '../../sync/access/keyring.ts';
 import type { AccessList, AccessRecord } from '../../sync/access/records.ts';
 import { rootIn } from '../../sync/access/key-rotation.ts';
 import { must, type Ending, type SyncChecker } from '../checker.ts';
-import { Causality, nameOf } from '../sync/checkers/causality.ts';
+import { Causality, keySum, nameOf } from '../sync/checkers/causality.ts';
 import { Convergence } from '../sync/checkers/convergence.ts';
 import { ClaimedCopies } from '../sync/checkers/copies.ts';
 import { Durability } from '../sync/checkers/durability.ts';
@@ -48,6 +48,41 @@ export const rules = {
   owners: '[LOCK21] two owners of one slot are both told',
 };
 
+/** A reader's log begins at the floor, whenever it learns of that. It has a state in place of the batches below. */
+class CausalityFromFloor extends Causality {
+  readonly #world: AccessWorld;
+  readonly #started = new WeakSet<TabView>();
+
+  constructor(world: AccessWorld) {
+    super(world);
+    this.#world = world;
+  }
+
+  override opened(tab: TabView): void {
+    super.opened(tab);
+    // Until the states have come, it shows less than a writer with the same clock.
+    if (tab.replica.isReader) tab.seenKey = keySum(tab.seenKey, 1);
+  }
+  override traced(tab: TabView, event: TraceEvent): void {
+    this.#startAtFloor(tab);
+    super.traced(tab, event);
+  }
+  sending(tab: TabView): void {
+    this.#startAtFloor(tab);
+  }
+
+  #startAtFloor(tab: TabView): void {
+    const { floor } = tab;
+    if (floor === undefined || this.#started.has(tab)) return;
+    this.#started.add(tab);
+    tab.seenKey = keySum(tab.seenKey, parseInt(floor.hash.slice(0, 13), 16));
+    for (const [replicaId, count] of floor.clock) {
+      const { index } = this.#world.ledger.log(replicaId);
+      for (const counts of [tab.seen, tab.confirmed]) counts[index] = Math.max(counts[index] ?? 0, count);
+    }
+  }
+}
+
 /** What a device has read may be gone when it opens again: a removed device wrote it. */
 class SessionsUnderRotations extends Sessions {
   override opened(): void {
@@ -63,13 +98,15 @@ class DurabilityUnderRotations extends Durability {
   }
   /** Another tab may write while this one reads. */
   protected override owed({ node }: TabView, { index }: Log): number {
+    // What a changed client has written on top of a floor waits for the past, once it opens another key.
+    if (node.device.part === 'cheat') return 0;
     return node.process?.promisedAtRead[index] ?? 0;
   }
 }
 
 export function accessCheckers(world: AccessWorld): readonly SyncChecker<TabView>[] {
   return [
-    new Causality(world),
+    new CausalityFromFloor(world),
     world.checker,
     new DurabilityUnderRotations(world),
     new Convergence(world),
@@ -151,6 +188,8 @@ export class AccessChecker implements SyncChecker<TabView> {
     const { history } = this.#world;
     const { id, replicaId, sequence } = written.batch;
     const under = this.#world.accessListsOf(tab.secret) ?? [];
+    // A reader answers for these by their numbers alone, and has none of them.
+    if (tab.floor?.covers(written.batch) === true) return;
     // The gate's writers have been compared with the model's.
     if (this.#access.get(tab)?.writers.has(written.author) === true) return;
     if (this.#counting.get(tab)?.has(id) === true) return;

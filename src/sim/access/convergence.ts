@@ -33,10 +33,11 @@ export function hasConverged(nodes: readonly AccessNode[]): boolean {
 
 /**
  * A long log announces one of two root hashes (PACK8). It announces zeros while it lacks the signatures of
- * packed batches, which only a removed device may have (PACK5).
+ * packed batches, which only a removed device may have (PACK5). A reader's tree lacks the ids below the floor.
  */
-function acceptsRoot(replica: Replica, { durableRoot }: Replica): boolean {
+function acceptsRoot(replica: Replica, { durableRoot, gate }: Replica): boolean {
   return (
+    gate?.isAboveFloor === true ||
     durableRoot.every(byte => byte === 0) ||
     equalBytes(replica.durableRoot, durableRoot) ||
     replica.history?.summary.isRoot(durableRoot) === true

@@ -44,7 +44,8 @@ class ChangedGate extends Gate {
   }
   override admit(arrival: Arrival): readonly Arrival[] {
     this.note(arrival.batch);
-    return [arrival];
+    // A log can begin at the floor only while it is empty.
+    return this.isAboveFloor && this.floor === undefined ? [] : [arrival];
   }
 }
 

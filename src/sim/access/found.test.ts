@@ -1,7 +1,7 @@
 /** Stories of key rotations that once broke something, or that few seeds produce. */
 import { expect, test } from 'vitest';
 import type { Fault } from '../sync/plan.ts';
-import { ana, bo, cy, eli, type Deed, type AccessPlan, type Part } from './plan.ts';
+import { ana, bo, cy, eli, pickAccessPlan, type Deed, type AccessPlan, type Part } from './plan.ts';
 import { runAccessPlan } from './run.ts';
 
 const workload = { editsPerS: 1, burst: 1, place: 'end', deletes: 0.2, lengthMax: 400, pastes: 0 } as const;
@@ -161,3 +161,12 @@ test(
     expect(counts.movesToTwoPastAnEntry).toBeGreaterThan(0);
   },
 );
+
+test.each([
+  [2, 'a reader’s log begins at the floor'],
+  [28, 'a reader acknowledged its certificate, which its full disk lacked'],
+  [136, 'a reader has the same log as the writers, without its past'],
+])('seed %i: %s', { tags: 'rest' }, async seed => {
+  const { violation } = await runAccessPlan(pickAccessPlan(seed, 0.5));
+  expect(violation?.message).toBeUndefined();
+});

@@ -7,6 +7,7 @@ import type { Replica } from '../../replica/replica.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { AccessChain } from '../../sync/access/access.ts';
+import type { Floor } from '../../sync/access/floor.ts';
 import type { Session } from '../network.ts';
 import type { CheckedReplica } from '../sync/checkers/checked.ts';
 import type { AccessNode, AccessWorld } from './access-world.ts';
@@ -52,6 +53,11 @@ export class TabView implements CheckedReplica {
   /** Its device has another key by now. */
   get isStale(): boolean {
     return isReplaced(this.node.device.disk.keyring, this.replica.gate && this.secret);
+  }
+  /** Where its log begins, if it is a reader's. */
+  get floor(): Floor | undefined {
+    const { gate } = this.replica;
+    return gate?.isAboveFloor === true ? gate.floor : undefined;
   }
   get line(): AccessChain {
     return this.runtime.locks.loaded?.admins.context.chain() ?? [];

@@ -46,8 +46,17 @@ export class ClaimedCopies implements SyncChecker<CheckedReplica> {
     );
   }
 
-  #hasHeldAll(device: number, { seen }: CheckedReplica): boolean {
-    return this.#world.ledger.logs.every(({ index }) => this.#heldOf(device, index) >= (seen[index] ?? 0));
+  #hasHeldAll(device: number, { seen, replica }: CheckedReplica): boolean {
+    const { logs } = this.#world.ledger;
+    // A reader shows no batch from below the floor, so to it other readers are whole copies too.
+    const floor = replica.gate?.isAboveFloor === true ? replica.gate.floor : undefined;
+    if (floor === undefined)
+      return logs.every(({ index }) => this.#heldOf(device, index) >= (seen[index] ?? 0));
+    return logs.every(({ index, replicaId, entries }) =>
+      entries
+        .slice(floor.clock.get(replicaId), seen[index] ?? 0)
+        .every(({ everHeld }) => (everHeld & (1n << BigInt(device))) !== 0n),
+    );
   }
 
   #heldOf(device: number, log: number): number {

@@ -145,7 +145,8 @@ test('a page that never asked for files keeps a copy; one that has asked can add
   const { ana, others } = await group(contexts);
   const loaded = ana.waitForResponse(/tab-files/);
   expect(await ana.evaluate(() => space!.files.list())).toEqual([]);
-  await (await loaded).finished();
+  // With the chunks that it imports.
+  await ana.evaluate(async url => void (await import(url)), (await loaded).url());
   await contexts[0]!.setOffline(true);
   const id = await ana.evaluate(async () => (await space!.files.add(new Blob(['minutes']))).id);
   await contexts[0]!.setOffline(false);

@@ -55,7 +55,7 @@ test('each step of the README’s tour gives what it says @slow', async ({ brows
     await ana.page.waitForTimeout(10_000);
     await ana.switchNetwork(true);
     await allEqual([ana, bo], text => /^I bring cake$/m.test(text) && /^We need chairs$/m.test(text));
-    await expect(ana.editor.locator('ins').first()).toContainText('We need chairs');
+    await expect(ana.editor.locator('ins', { hasText: 'We need chairs' })).toBeVisible();
     await button(ana, 'Review').click();
     await expect(ana.page.getByRole('region', { name: 'What was merged' })).toContainText('We need chairs');
     await button(ana, 'Back to the page').click();

@@ -207,21 +207,24 @@ test('[VAULT13] the saved links of a vault survive turning on reading links, and
     const anas = ana.page.context();
     await ana.page.close();
 
-    for (const [link, role] of [
-      [spaceLink, 'writer'],
-      [readLink, 'reader'],
-    ] as const) {
+    const fetchWith = async (link: string): Promise<Writer> => {
       const fresh = await Writer.open(await browser.newContext(), link);
       await fresh.page.getByText('I had this space before').click();
       await fresh.page.getByText('Fetch from a vault…').click();
       await fresh.page.getByRole('textbox', { name: 'Keep link of the vault' }).fill(saved);
       await button(fresh.page, 'Fetch').click();
-      await expect(fresh.editor.or(fresh.page.getByRole('article'))).toContainText('Dig first. Then sow.');
-      await expect.poll(() => roleOf(fresh)).toBe(role);
-      await expect(fresh.page.getByText(/added from the vault\. Its newest/)).toBeVisible();
-      expect(fresh.errors).toEqual([]);
-      await fresh.page.context().close();
-    }
+      return fresh;
+    };
+    // The files hold the history, which is not for readers (READER1).
+    const reader = await fetchWith(readLink);
+    await expect(reader.page.getByText('The vault’s files don’t open with this link')).toBeVisible();
+    await reader.page.context().close();
+    const writer = await fetchWith(spaceLink);
+    await expect(writer.editor).toContainText('Dig first. Then sow.');
+    await expect.poll(() => roleOf(writer)).toBe('writer');
+    await expect(writer.page.getByText(/added from the vault\. Its newest/)).toBeVisible();
+    expect([...reader.errors, ...writer.errors]).toEqual([]);
+    await writer.page.context().close();
     expect(vault.said).not.toContain('new key');
 
     // While the vault waits for a new key, it says one thing about the saved links.

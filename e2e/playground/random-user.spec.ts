@@ -63,8 +63,9 @@ async function expectPanesTrue(playground: PlaygroundPage): Promise<void> {
         expect([status, root]).toEqual(['crashed', '']);
         continue;
       }
-      const real = await frames.evaluate(({ contentWindow }: HTMLIFrameElement) => {
-        const { session } = (contentWindow as unknown as typeof globalThis).peerloom!;
+      // It does not wait for the frame, which a crash may have removed just now.
+      const real = await frames.evaluateAll(([frame]: HTMLIFrameElement[]) => {
+        const { session } = (frame!.contentWindow as unknown as typeof globalThis).peerloom!;
         const { role, term } = session.group.view()!;
         return {
           root: [...session.network.read().roots.get(session.replica.replicaId)!],

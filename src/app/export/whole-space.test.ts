@@ -41,6 +41,14 @@ test.each(['markdown', 'json'] as const)('a space comes back from %s', { tags: '
   );
 });
 
+test('an export with an attached file can be imported', async () => {
+  const first = await openSession();
+  await (await first.files()).add(new Blob(['minutes']), { name: 'May.txt' });
+  const { name, blob } = await exported(first, 'Choir', 'markdown');
+  const files = (await (await imported(name, blob)).files()).list();
+  expect(files.map(file => file.name)).toEqual(['May.txt']);
+});
+
 test('a space comes back from a backup', { tags: 'slow' }, async () => {
   await fc.assert(
     fc.property(randomSpace, async space => {

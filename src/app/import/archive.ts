@@ -31,6 +31,8 @@ export async function openArchive(
   const reader = new ZipReader(source, {
     useWebWorkers: false,
     checkCrc32: true,
+    // Some writers, such as fflate, set other flags there. The checksum finds damage.
+    checkLocalDirectory: false,
     filenameValidation: 'tolerant',
   });
   const entries: FileEntry[] = [];

@@ -37,6 +37,7 @@ import { ImageStore } from '../images/image-store.ts';
 import { fragmentOf } from '../page/as-html.ts';
 import { device } from './plain-status.ts';
 import type { TestSession } from './session.ts';
+import { loadTypesetter } from '../technical/formula.ts';
 
 const name = fc.constantFrom(
   'Plan',
@@ -295,6 +296,8 @@ export function decide(session: TestSession): void {
 
 /** The list, and each document as the reading view renders it, with what stands beside it. Ids are left out. */
 export async function screensOf(session: TestSession): Promise<unknown> {
+  // Until then, a formula shows its source.
+  await loadTypesetter();
   const rows = rowsOf(session.catalogue.document, documentsOf(session));
   const imageStore = new ImageStore(session);
   const files = listedFiles(session);

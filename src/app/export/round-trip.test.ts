@@ -36,9 +36,9 @@ const pagesOf = (session: TestSession) =>
 
 /** Each folder and page, after the names of the folders above it. */
 function outlineOf(session: TestSession, format: string): string[] {
-  // HTML keeps the words of a text, but not how its Markdown was spelled.
+  // HTML keeps the words of a text, but not how its Markdown was spelled. A short first line becomes a heading.
   const kept = (text?: string) =>
-    format === 'html' ? text?.replace(/[\s\\>]|\(peerloom:\w+\)|[[\]]/g, '') : text;
+    format === 'html' ? text?.replace(/[\s\\>]|\(peerloom:\w+\)|[[\]]/g, '').replace(/^#/, '') : text;
   const path: string[] = [];
   return rowsOf(session.catalogue.document, pagesOf(session))
     .map(({ folder, document, depth }) => {

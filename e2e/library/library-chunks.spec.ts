@@ -146,7 +146,7 @@ test('a page that never asked for files keeps a copy; one that has asked can add
   const loaded = ana.waitForResponse(/tab-files/);
   expect(await ana.evaluate(() => space!.files.list())).toEqual([]);
   // With the chunks that it imports.
-  await ana.evaluate(async url => void (await import(url)), (await loaded).url());
+  await ana.evaluate(url => import(url).then(() => undefined), (await loaded).url());
   await contexts[0]!.setOffline(true);
   const id = await ana.evaluate(async () => (await space!.files.add(new Blob(['minutes']))).id);
   await contexts[0]!.setOffline(false);

@@ -167,6 +167,6 @@ test.each([
   [28, 'a reader acknowledged its certificate, which its full disk lacked'],
   [136, 'a reader has the same log as the writers, without its past'],
 ])('seed %i: %s', { tags: 'rest' }, async seed => {
-  const { violation } = await runAccessPlan(pickAccessPlan(seed, 0.5));
+  const { violation } = await runAccessPlan(pickAccessPlan(String(seed), 0.5));
   expect(violation?.message).toBeUndefined();
 });

@@ -38,7 +38,10 @@ export function drawnIn(root: Element): Drawn {
         line.text += part;
         line.isCode ||= Boolean(node.parentElement?.closest('code'));
       }
-    else if (node instanceof Element && !node.matches('.by, .md-dot, .md-hash, .cm-placeholder, .cm-removed')) {
+    else if (
+      node instanceof Element &&
+      !node.matches('.by, .md-dot, .md-hash, .cm-placeholder, .cm-removed')
+    ) {
       const isBlock = node.matches('div, p, li, pre, br, h1, h2, h3, h4, h5, h6');
       if (isBlock && line.text !== '') endLine();
       const list = node.parentElement;

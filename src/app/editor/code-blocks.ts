@@ -36,7 +36,7 @@ class Head extends WidgetType {
     head.dataset.language = this.#name;
     // With a real button in the selection, Chromium ends a composition after its first letter.
     const button = head.appendChild(document.createElement('span'));
-    Object.assign(button, { role: 'button', ariaLabel: linkStrings.copy });
+    Object.assign(button, { role: 'button', ariaLabel: linkStrings.copy, tabIndex: -1 });
     button.addEventListener('mousedown', event => event.preventDefault());
     button.addEventListener('click', () => {
       const block = nodeAround(view.state, view.posAtDOM(head), /^FencedCode$/);

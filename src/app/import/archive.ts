@@ -31,7 +31,7 @@ export async function openArchive(
   const reader = new ZipReader(source, {
     useWebWorkers: false,
     checkCrc32: true,
-    // Some writers, such as fflate, set other flags there. The checksum finds damage.
+    // Some writers, such as fflate, give an entry other flags than the directory does. The checksum finds damage.
     checkLocalDirectory: false,
     filenameValidation: 'tolerant',
   });

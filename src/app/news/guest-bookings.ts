@@ -10,7 +10,7 @@ import {
   requestIdOf,
   readIsKept,
 } from '../../guests/members/guest-requests.ts';
-import { itemIdsOf } from '../../guests/members/items.ts';
+import { slotsByNode } from '../../guests/members/items.ts';
 import { profileOf, readGuests } from '../../services/guest-links/records.ts';
 import { isPast, isDenied } from '../../workspace/model/sheet.ts';
 import { shownTitle } from '../documents/dates/local-dates.ts';
@@ -33,9 +33,7 @@ export function guestBookingsIn(
   if (guests.length === 0) return [];
   const { slots: sheetSlots, deleted, requests } = readBookings(document, documentId);
   const slots = [...sheetSlots, ...deleted];
-  const byNode = new Map(
-    slots.flatMap(slot => itemIdsOf(document, slot).map(id => [nodeHashOf(id), slot] as const)),
-  );
+  const byNode = slotsByNode(document, slots);
   const waiting = readWaiters(document, documentId).flatMap(waiter => {
     const name = singleAttemptOf(waiter.name);
     return name === undefined || document.map('wishes').has(name)

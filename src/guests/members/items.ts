@@ -7,6 +7,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import { formerIdsOf } from '../../replica/documents/former-ids.ts';
 import { datedTitle, type Dated } from '../../base/time-span.ts';
 import { keyOf } from '../../base/values.ts';
+import { nodeHashOf } from '../../services/guest-links/answer.ts';
 import { hashOf } from '../../services/guest-links/keys.ts';
 import type { Item, View } from '../../services/guest-links/view.ts';
 import { withoutInvitations } from './invitations.ts';
@@ -45,6 +46,13 @@ export const itemIdsOf = (
   [id, ...duplicates]
     .flatMap(node => [node, ...formerIdsOf(document, node)])
     .map(node => itemIdOf(node, when));
+
+/** By the `nodeHashOf` of every id that a guest may have for it. */
+export const slotsByNode = <Slot extends Source>(
+  document: Document,
+  slots: readonly Slot[],
+): Map<string, Slot> =>
+  new Map(slots.flatMap(slot => itemIdsOf(document, slot).map(id => [nodeHashOf(id), slot] as const)));
 
 export function itemOf({ id, title, when }: Source): Item {
   if (when === undefined) return { id: itemIdOf(id, when), label: title };

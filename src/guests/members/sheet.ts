@@ -56,7 +56,7 @@ import {
   requestIdOf,
   withdrawRequest,
 } from './guest-requests.ts';
-import { formerTitleIn, itemIdsOf, itemOf, type ViewLookup } from './items.ts';
+import { formerTitleIn, itemIdsOf, itemOf, slotsByNode, type ViewLookup } from './items.ts';
 import { copyName, plainName, profileOf, readGuest, type Guest } from '../../services/guest-links/records.ts';
 import { expiryFinder, extents, windowOf, type Extent } from './sheet-window.ts';
 import type { Shown } from './views.ts';
@@ -144,9 +144,6 @@ export function storedRequestFinder(
   };
 }
 
-const slotsByNode = (document: Document, slots: readonly SheetSlot[]): Map<string, SheetSlot> =>
-  new Map(slots.flatMap(slot => itemIdsOf(document, slot).map(id => [nodeHashOf(id), slot] as const)));
-
 export interface NewRequest {
   readonly wallMs: number;
   /** Call them in the order of `wallMs`. */
@@ -163,7 +160,7 @@ export function requestReconciler(
   const sheet = readBookings(document, documentId);
   const { slots: sheetSlots, requests } = sheet;
   const slots = new Map(sheetSlots.flatMap(slot => itemIdsOf(document, slot).map(id => [id, slot] as const)));
-  const byNode = new Map([...slots].map(([id, slot]) => [nodeHashOf(id), slot]));
+  const byNode = slotsByNode(document, sheetSlots);
   const byResource = new Map(sheetSlots.map(slot => [slot.resource, slot]));
   let room = Math.min(...Object.values(roomIn(document, documentId, sheet, decisions, nowMs)));
   let nextTurn = turnAfter(requests, decisions, 0) ?? 0;
@@ -249,9 +246,10 @@ export function* showSheet(
   // A stored request has followed its slot through a fork, also where the slot's earlier id is ambiguous.
   for (const guest of guests)
     for (const request of guest.requests) {
-      const slot = byResource.get(requests.get(requestIdOf(guest, request))?.resource ?? '');
       const node = nodeHashOf(request.item);
-      if (slot !== undefined && !byNode.has(node)) byNode.set(node, slot);
+      if (byNode.has(node)) continue;
+      const slot = byResource.get(requests.get(requestIdOf(guest, request))?.resource ?? '');
+      if (slot !== undefined) byNode.set(node, slot);
     }
   const deleted = new Map(sheet.deleted.map(slot => [nodeHashOf(itemOf(slot).id), slot]));
   const positions = new Map<string, number>();

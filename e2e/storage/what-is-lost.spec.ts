@@ -4,7 +4,6 @@
  */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { allowPageError } from '../support/page-errors.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 
@@ -66,8 +65,6 @@ test('a browser that has lost all databases of the site still knows the space: i
   await bo.whole();
   const { page } = ana;
   await page.goto(`${server.url}/icon.svg`);
-  // Clearing aborts the transactions that are under way, and `idb` awaits none of those that only read.
-  allowPageError(/^AbortError/);
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Storage.clearDataForOrigin', { origin: server.url, storageTypes: 'indexeddb' });
   await page.goto(server.url);

@@ -99,3 +99,17 @@ test('[DISK17] several commits whose shared answer was lost can be tried again o
   expect((await store.load()).heads).toEqual(headAt(3).heads);
   store.close();
 });
+
+test('a read that the browser aborts fails for its caller, and for nobody else', async () => {
+  const store = await IndexedDbStore.open(freshSpace());
+  const begun = vi.spyOn(IDBDatabase.prototype, 'transaction');
+  const unhandled = vi.fn();
+  addEventListener('unhandledrejection', unhandled);
+  const loading = store.load();
+  (begun.mock.results[0]!.value as IDBTransaction).abort();
+  await expect(loading).rejects.toMatchObject({ name: 'AbortError' });
+  await store.load();
+  removeEventListener('unhandledrejection', unhandled);
+  expect(unhandled).not.toHaveBeenCalled();
+  store.close();
+});

@@ -5,7 +5,8 @@
  * Reopening creates no database unless its owner allows that. If it is gone, the site's data was cleared, and
  * an empty one would silently replace what the page has read.
  */
-import { openDB, type IDBPDatabase, type OpenDBCallbacks } from 'idb';
+import type { IDBPDatabase, OpenDBCallbacks } from 'idb';
+import { openDatabase } from './open-database.ts';
 
 /** `closed`: by its owner. `outdated`: a newer version has taken it over. */
 export type ConnectionEnd = 'closed' | 'outdated';
@@ -96,7 +97,7 @@ export class Connection<Schema> {
       this.#drop(database);
       this.onDropped?.();
     };
-    const database = await openDB<Schema>(this.name, this.#version, {
+    const database = await openDatabase<Schema>(this.name, this.#version, {
       ...callbacks,
       // Without a version, somebody deletes it.
       blocking: (_version, wanted) => (wanted === null ? dropped() : this.close('outdated')),

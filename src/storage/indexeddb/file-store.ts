@@ -71,7 +71,6 @@ export class IndexedDbFileStore implements FileStore<Blob> {
         const durability = change.type === 'read' ? 'relaxed' : 'strict';
         const transaction = database.transaction(['records', 'pieces'], 'readwrite', { durability });
         begun = transaction;
-        transaction.done.catch(() => undefined);
         const [records, pieces] = [transaction.objectStore('records'), transaction.objectStore('pieces')];
         const before = await records.get(id);
         const applied = applyChange(id, before, change);

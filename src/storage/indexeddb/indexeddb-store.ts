@@ -159,12 +159,10 @@ export class IndexedDbStore implements Store {
         const transaction = database.transaction(allStores, 'readwrite', { durability });
         for (const { fencingToken } of changes) {
           if (fencingToken === undefined) continue;
-          transaction.done.catch(() => undefined);
           if (fencingToken !== (await transaction.objectStore('snapshots').get(fencingTokenKey))) return true;
         }
         const [head] = heads;
         if (head !== undefined && generation !== this.#checkedGeneration) {
-          transaction.done.catch(() => undefined);
           const stored = await transaction.objectStore('heads').get(head.replicaId);
           if (!continuesLog(head, stored, this.#doubtful)) {
             // Another tab has created the database again.

@@ -1,12 +1,13 @@
 /** A text for each space that uses a mailbox (src/space/mailbox/notes.ts), in a database of its own. */
-import { openDB, type IDBPDatabase } from 'idb';
+import type { IDBPDatabase } from 'idb';
 import type { SpaceId } from '../../base/ids.ts';
+import { openDatabase } from './open-database.ts';
 
 const name = 'peerloom-mailboxes';
 
 /** Opened for each use, so it never blocks another tab and survives a browser that closes it. */
 async function withDatabase<T>(use: (database: IDBPDatabase) => Promise<T>): Promise<T> {
-  const database = await openDB(name, 1, { upgrade: made => void made.createObjectStore('notes') });
+  const database = await openDatabase(name, 1, { upgrade: made => void made.createObjectStore('notes') });
   try {
     return await use(database);
   } finally {

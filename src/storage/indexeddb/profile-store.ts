@@ -292,7 +292,6 @@ export class ProfileStore {
       signal?.throwIfAborted();
       const transaction = database.transaction('spaces', 'readwrite', { durability });
       signal?.addEventListener('abort', () => {
-        transaction.done.catch(() => undefined);
         try {
           transaction.abort();
         } catch {

@@ -49,6 +49,7 @@ test('changes are marked in place through a reload, and a deleted rule can be pu
   await setNetwork(bo, false);
   await replace(ana, '30', '90');
   await replace(ana, rule, '');
+  await isStored(ana);
   await setNetwork(bo, true);
   await expect(bar).toContainText('2 changes by Ana since today');
   await isStored(bo);
@@ -100,7 +101,9 @@ test('a reload while apart keeps the summary, which names a deleted page; what i
 
   await replace(ana, 'readings', 'data');
   await expect(bo.editor).toContainText('days of data');
+  await expect(bar).toContainText('2 changes by Ana');
   await bo.page.getByRole('link', { name: 'Old rota' }).click();
+  await expect(bo.page.getByRole('button', { name: /What’s new/ })).toBeHidden();
   await bo.page.goBack();
   await expect(bo.editor).toContainText('days of data');
   await expect(bo.page.getByRole('button', { name: /What’s new/ })).toBeHidden();
@@ -215,6 +218,7 @@ test('a reader sees what was added, and nothing that was deleted @rest', async (
   await setNetwork(rae, false);
   await replace(ana, '30', 'ninety');
   await replace(ana, rule, '');
+  await isStored(ana);
   await setNetwork(rae, true);
   await expect(rae.page.getByRole('region', { name: 'Changes since you looked' })).toContainText(
     '1 change by Ana',

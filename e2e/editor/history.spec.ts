@@ -47,6 +47,8 @@ test('scrubbing the history shows the recorded snapshots with their authors, and
     return page.getByRole('tooltip');
   };
   await expect(await by('By Bo')).toContainText('Bo, ');
+  // Bo wrote directly after joining, and Ana watched.
+  await expect(page.getByRole('region', { name: 'Changes since you looked' })).toBeHidden();
   // On how many devices it is, once their disks have said so.
   await expect(async () => {
     await page.mouse.move(5, 5);

@@ -60,6 +60,8 @@ export interface PeerStatus {
   readonly forked: boolean;
   /** Changes that it has acknowledged and we lack. */
   readonly ahead: number;
+  /** How many batches it had written when its link came up or resumed, if that is known. */
+  readonly lengthWhenMet?: number | undefined;
   /**
    * How long we had received nothing from it on a link when the status was made; infinite if there never was
    * a link.
@@ -292,6 +294,7 @@ function peerOf(
     phi: members.phiOf(replicaId),
     behind: facts.beyond(acknowledged),
     ahead: facts.ahead(acknowledged),
+    lengthWhenMet: link?.lengthWhenMet,
     forked: deviceId !== undefined && facts.forked.has(deviceId),
     silentMs: record === undefined ? Infinity : facts.nowMs - record.heardMs,
     roundTripMs: link && members.roundTripMsTo(replicaId),

@@ -178,6 +178,7 @@ export class Acknowledgements {
     // A peer can have the signatures of a batch, and lack those of its dependencies (PACK5).
     const lacksSignatures = message.root?.every(byte => byte === 0) === true;
     const clock = message.partial || lacksSignatures ? message.clock : this.unfolded(message.clock);
+    if (!message.partial && (link.resyncing || link.isPeerBack)) link.lengthWhenMet = clock.get(peer) ?? 0;
     this.#note(link, peer, clock);
     link.root = lacksSignatures ? undefined : message.root?.slice();
     if (message.asks) this.sendClock(link, false, 'control');

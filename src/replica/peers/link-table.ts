@@ -146,6 +146,7 @@ export class LinkTable {
 
   #resyncWith(link: Link): void {
     link.resyncing = true;
+    link.lengthWhenMet = undefined;
     link.resyncedMs = this.#context.nowMs();
     this.#greet(link);
   }
@@ -179,7 +180,10 @@ export class LinkTable {
         this.drop(link, 'changed-name');
         return;
       }
-      if (greets) link.isPeerBack = true;
+      if (greets) {
+        link.isPeerBack = true;
+        link.lengthWhenMet = undefined;
+      }
       if (missed) this.#greet(link);
       else if (!heard) this.#sendHello(link);
       return;
@@ -244,6 +248,7 @@ export class LinkTable {
     const silent = this.#isSilent(link, nowMs);
     if (silent === link.silent) return;
     link.silent = silent;
+    link.lengthWhenMet = undefined;
     this.#context.emit({ type: 'status-changed' });
   }
 

@@ -46,6 +46,8 @@ export interface Link {
   resyncing: boolean;
   /** The peer has said hello again, so its next whole clock shows what it could not push meanwhile. */
   isPeerBack: boolean;
+  /** The length of the peer's own log in that clock. Unknown if it sent only heads, or has been silent since. */
+  lengthWhenMet: number | undefined;
   /** When it last began to carry something again. */
   resyncedMs: number;
   /** Heartbeats in a row whose clock differed from ours while somebody wrote. */
@@ -74,6 +76,7 @@ export function openLink(linkId: LinkId, clock: HeldClock, nowMs: number, proven
     unexplained: 0,
     resyncing: true,
     isPeerBack: false,
+    lengthWhenMet: undefined,
     resyncedMs: -Infinity,
     disagreements: 0,
     askAtMs: undefined,

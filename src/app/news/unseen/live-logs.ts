@@ -1,12 +1,12 @@
 /**
  * Tells a batch that is written right now from one that waited for a link. Stamps cannot, since clocks are wrong.
- * A log is live from the moment at which its author is present, and we have all that it had written before.
+ * A log is live once its author is present, and we have all that it had written before. A link says where that was.
  */
 import type { ReplicaId } from '../../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../../clocks/vector-clock.ts';
 import type { SyncStatus } from '../../../replica/status.ts';
 
-/** A peer counts as present a moment before we know its clock. */
+/** Where no link says it, the log's length is taken once the author has been present for this long. */
 export const settleMs = 1000;
 
 type Presence =
@@ -31,12 +31,13 @@ export class LiveLogs {
       if (known.type === 'settling') this.#logs.delete(log);
       else this.#logs.set(log, { type: 'gone', from: known.from, to: clock.get(log) ?? 0 });
     }
-    for (const { replicaId: log, ahead } of present) {
+    for (const { replicaId: log, ahead, lengthWhenMet } of present) {
       const known = this.#logs.get(log);
-      if (known === undefined || known.type === 'gone')
-        this.#logs.set(log, { type: 'settling', sinceMs: nowMs });
-      else if (known.type === 'settling' && ahead === 0 && nowMs - known.sinceMs >= settleMs)
-        this.#logs.set(log, { type: 'live', from: clock.get(log) ?? 0, to: Infinity });
+      if (known?.type === 'live') continue;
+      const sinceMs = known?.type === 'settling' ? known.sinceMs : nowMs;
+      if (ahead === 0 && (lengthWhenMet !== undefined || nowMs - sinceMs >= settleMs))
+        this.#logs.set(log, { type: 'live', from: lengthWhenMet ?? clock.get(log) ?? 0, to: Infinity });
+      else this.#logs.set(log, { type: 'settling', sinceMs });
     }
     return [...this.#logs.values()].some(({ type }) => type === 'settling');
   }

@@ -196,6 +196,13 @@ test('only what a present author writes after catching up comes live', () => {
   expect([4, 5, 6, 7].map(sequence => live.cameLive(log, sequence))).toEqual([false, true, true, false]);
 });
 
+test('what a linked author writes directly after meeting comes live', () => {
+  const live = new LiveLogs();
+  const log: ReplicaId = peer(1).replicaId;
+  live.note({ online: true, peers: [peer(1, { lengthWhenMet: 5 })] }, new Map([[log, 7]]), 0);
+  expect([4, 5, 6].map(sequence => live.cameLive(log, sequence))).toEqual([false, true, true]);
+});
+
 test('edits of four documents are four unsent changes', () => {
   const { ana, meet } = twoDevices();
   for (const digit of '1234')

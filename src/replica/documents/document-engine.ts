@@ -20,7 +20,7 @@ import { decodeTextState, encodeTextState } from '../../crdt/text/state-codec.ts
 import type { Text } from '../../crdt/text/text.ts';
 import type { Reading } from '../../sync/pasts.ts';
 import { renamedBatch } from './document-renaming.ts';
-import { erasedNameOf, withErasedNames } from './erased-names.ts';
+import { erasedNameOf, withErasedNames, withoutErasedEdits } from './erased-names.ts';
 import { renamedTextId, type KnownDocuments } from './node-renaming.ts';
 import { renamed } from '../log/renaming.ts';
 
@@ -70,7 +70,8 @@ export const documentEngine: DocumentEngine = {
     const applied = document.apply(batch);
     if (applied.ok) return applied;
     const translated = withErasedNames(batch, document);
-    return { ...document.apply(translated), translated };
+    const placed = document.apply(translated);
+    return { ...(placed.ok ? placed : document.apply(withoutErasedEdits(translated))), translated };
   },
   save: encodeDocument,
   load: (bytes, context) => decodeDocument(bytes, { ...context, erasedNameOf }, inLog),

@@ -8,7 +8,13 @@ import { contains } from '../../clocks/dotted-version-vector.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { registerKind } from '../../crdt/document/kinds.ts';
-import type { ContainerId, DocumentBatch, Entry } from '../../crdt/document/messages.ts';
+import {
+  countersOfBatch,
+  pathOf,
+  type ContainerId,
+  type DocumentBatch,
+  type Entry,
+} from '../../crdt/document/messages.ts';
 import type { ClearableRegister } from '../../crdt/registers/clearable-register.ts';
 import type { MVSetOp } from '../../crdt/registers/messages.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
@@ -56,4 +62,32 @@ export function withErasedNames(batch: DocumentBatch, document: Document): Docum
     return { ...entry, container: { ...entry.container, parent }, ops };
   };
   return { ...batch, entries: batch.entries.map(translate) };
+}
+
+/** Each takes an operation in memory, and a forged deletion can claim any number. */
+const skippedCountersMax = 2 ** 18;
+
+/**
+ * For a batch that is refused under both names, since the history of one of its values is split between them.
+ * Nothing under an erased name shows, so its edits there only use up their counters, and later edits still count.
+ */
+export function withoutErasedEdits(batch: DocumentBatch): DocumentBatch {
+  if (countersOfBatch(batch) > skippedCountersMax) return batch;
+  const { replicaId } = batch;
+  let next = batch.firstCounter;
+  const entries = batch.entries.map((entry): Entry => {
+    const { container, counters } = entry;
+    const { parent, key, kind } = container;
+    const first = next;
+    next += counters;
+    if (entry.type !== 'edit' || parent === undefined || !pathOf(container).some(isErasedName)) return entry;
+    const ops = Array.from({ length: counters }, (_, at) => ({
+      type: 'touch' as const,
+      id: { replicaId, counter: first + at },
+      key,
+      kind,
+    }));
+    return { ...entry, container: parent, ops };
+  });
+  return { ...batch, entries };
 }

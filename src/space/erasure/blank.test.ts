@@ -32,12 +32,12 @@ test('[ERASE4] what is deleted from any kind of value leaves the disk', { tags: 
   }),
 );
 
-test(
-  '[ERASE4] [ERASE6] random edits by three devices, two of them offline, converge through two erasures of history',
+test.each([1, 2, 3])(
+  '[ERASE4] [ERASE6] random edits by three devices, two of them offline, converge through two erasures of history (seed %i)',
   { timeout: 120_000, tags: 'slow' },
-  () =>
+  seed =>
     inClub(async ({ ana, bo, eli }, world) => {
-      const [random, all, documents] = [new SeededRandom(1), [ana, bo, eli], [...Array(12).keys()]];
+      const [random, all, documents] = [new SeededRandom(seed), [ana, bo, eli], [...Array(12).keys()]];
       const draw = (): number => random.below(2 ** 30);
       const views = (member: Member) => documents.map(n => viewOf(valuesOf(member, n).document.root));
       for (const member of all) await member.visit();

@@ -184,7 +184,9 @@ export class Blanker {
     if (leaf instanceof ORSet) return (ops as readonly ORSetOp[]).map(op => this.#setOp(leaf, op));
     if (leaf instanceof Tree)
       return (ops as readonly TreeOp[]).map(op =>
-        op.type !== 'set' || op.value === undefined || isSame(leaf.get(op.node, op.key), op.value)
+        op.type !== 'set' ||
+        op.value === undefined ||
+        (leaf.parentOf(op.node) !== undefined && isSame(leaf.get(op.node, op.key), op.value))
           ? op
           : { ...op, value: null },
       );

@@ -4,6 +4,7 @@ import type { OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
+import { pathOf } from '../../crdt/document/messages.ts';
 import { List } from '../../crdt/list/list.ts';
 import { ClearableMVRegister, ClearableRegister } from '../../crdt/registers/clearable-register.ts';
 import { ORSet } from '../../crdt/sets/or-set.ts';
@@ -11,6 +12,7 @@ import { Text } from '../../crdt/text/text.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
+import { isErasedName } from '../../replica/documents/erased-names.ts';
 import { remainingValue } from '../values/slots.ts';
 
 export const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
@@ -45,9 +47,10 @@ function shownBy(leaf: unknown, container?: Container): unknown {
 /** The values that blanking could damage, as JSON. Bytes count by their length, since Yjs updates do change. */
 export function contentsOf(documents: Pick<Documents, 'document' | 'text'>, id: DocumentId): string {
   const { containers, context } = documents.document(id);
-  const leaves = [...containers.presentLeaves()].map(({ container }) =>
-    shownBy(container.leaf(context), container),
-  );
+  // What an absent device has written under an erased name does not show.
+  const leaves = [...containers.presentLeaves()]
+    .filter(({ container }) => !pathOf(container.id).some(isErasedName))
+    .map(({ container }) => shownBy(container.leaf(context), container));
   return JSON.stringify([shownBy(documents.text(id)), ...leaves], (_, value: unknown) =>
     value instanceof Uint8Array ? value.length : value,
   );

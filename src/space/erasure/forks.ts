@@ -50,13 +50,13 @@ export function ignoresForks(
 
 type ValuesChange = Extract<Change, { type: 'document' }>;
 
-/** What blanking leaves as it is. */
+/** What blanking leaves as it is. It turns a deleted counter's decrements into increments. */
 const shapeOf = (change: Change): string =>
   JSON.stringify([
     change.end,
     editsOf([change]).map(({ container, ops }) => [
       container.kind,
-      ops.map(op => [op.type, 'stamp' in op && op.stamp]),
+      ops.map(op => [op.type === 'decrement' ? 'increment' : op.type, 'stamp' in op && op.stamp]),
     ]),
   ]);
 const additionsOf = (change: Change) =>

@@ -8,7 +8,7 @@ import { withPrograms } from '../../sim/year/programs.ts';
 const edits: readonly ((map: DocumentMap, n: number) => unknown)[] = [
   (map, n) => map.set('plain', { n }),
   (map, n) => map.map('plain').set(`field ${n % 2}`, n),
-  (map, n) => map.counter('counter').add(n),
+  (map, n) => map.counter('counter').add(n % 2 === 0 ? n : -n),
   (map, n) => map.list('list').insert(n % (map.list('list').length + 1), n),
   map => map.list('list').length > 0 && map.list('list').delete(0),
   (map, n) => map.text('text').insert(n % (map.text('text').length + 1), String(n)),
@@ -25,7 +25,7 @@ const edits: readonly ((map: DocumentMap, n: number) => unknown)[] = [
   ),
 ];
 
-test.each([1, 2])(
+test.each([1, 9])(
   '[ERASE23] programs that edit and delete keys while apart converge through three erasures (seed %i)',
   { tags: 'rest' },
   seed =>
@@ -44,13 +44,36 @@ test.each([1, 2])(
               if (random.below(20) === 0) all.delete(key);
               else edits[random.below(edits.length)]!(all.map(key), random.below(100));
             }
+          for (const name of names) space.document(name).counter('visits').add(1);
         }
         if (round > 0) expect(await spaces[0]!.locks.eraseHistory('Ana')).toEqual({ ok: true });
         for (const space of spaces) space.network.setOnline(true);
         await world.sleep(20_000);
         const [first, ...others] = spaces.map(space => names.map(name => space.document(name).toJSON()));
         expect(others).toEqual([first, first]);
+        // No edit under an erased key holds back those after it.
+        expect(first).toMatchObject(names.map(() => ({ visits: 3 * (round + 1) })));
       }
       expect(spaces[0]!.locks.state.lock?.erasure?.unmoved).toEqual([]);
+    }),
+);
+
+test(
+  '[ERASE6] a deleted counter that was decremented does not cost an absent program its later edits',
+  { tags: 'rest' },
+  () =>
+    withPrograms(40, async (open, world) => {
+      const [ana, bo] = [(await open('Ana')).space, (await open('Bo')).space];
+      bo.document('a').map('all').counter('stock').add(-1);
+      bo.document('a').map('all').set('title', 'Old');
+      await world.sleep(10_000);
+      bo.network.setOnline(false);
+      bo.document('a').map('all').set('title', 'New');
+      bo.document('a').map('all').text('note').insert(0, 'Hello');
+      ana.document('a').map('all').delete('stock');
+      expect(await ana.locks.eraseHistory('Ana')).toEqual({ ok: true });
+      bo.network.setOnline(true);
+      await world.sleep(20_000);
+      expect(ana.document('a').toJSON()).toEqual({ all: { title: 'New', note: 'Hello' } });
     }),
 );

@@ -232,6 +232,7 @@ export class News {
 
   scan(): void {
     const session = this.#session;
+    if (this.#stop !== undefined) this.#noteLive();
     const isLoaded = this.#load();
     const finder = new Finder(session);
     const { sinceMs } = this.#state;

@@ -33,7 +33,8 @@ export class LiveLogs {
     }
     for (const { replicaId: log, ahead, lengthWhenMet } of present) {
       const known = this.#logs.get(log);
-      if (known?.type === 'live') continue;
+      // A short cut may fall between two statuses.
+      if (known?.type === 'live' && known.from >= (lengthWhenMet ?? 0)) continue;
       const sinceMs = known?.type === 'settling' ? known.sinceMs : nowMs;
       if (ahead === 0 && (lengthWhenMet !== undefined || nowMs - sinceMs >= settleMs))
         this.#logs.set(log, { type: 'live', from: lengthWhenMet ?? clock.get(log) ?? 0, to: Infinity });

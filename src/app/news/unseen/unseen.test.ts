@@ -201,6 +201,8 @@ test('what a linked author writes directly after meeting comes live', () => {
   const log: ReplicaId = peer(1).replicaId;
   live.note({ online: true, peers: [peer(1, { lengthWhenMet: 5 })] }, new Map([[log, 7]]), 0);
   expect([4, 5, 6].map(sequence => live.cameLive(log, sequence))).toEqual([false, true, true]);
+  live.note({ online: true, peers: [peer(1, { lengthWhenMet: 9 })] }, new Map([[log, 10]]), 1);
+  expect([8, 9].map(sequence => live.cameLive(log, sequence))).toEqual([false, true]);
 });
 
 test('edits of four documents are four unsent changes', () => {

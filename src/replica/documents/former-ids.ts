@@ -1,24 +1,31 @@
 /**
  * A fork renames the tree nodes that were made on its branches (SYNC55). What names such a node from outside its
- * document, as a link or a guest's answer does, still has an earlier id.
+ * document, as a link, a program or a guest's answer does, still has an earlier id.
  */
-import type { ReplicaId } from '../../base/ids.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { parseOpId } from '../../crdt/parse-op-id.ts';
 import { hasNode } from './node-renaming.ts';
 
-/** Without the ids that a node of another branch has had too, since those could mean either. */
-export function formerIdsOf(document: Document, { replicaId, counter }: OpId): OpId[] {
-  const forebearsOf = (name: ReplicaId) => document.context.forebears?.(name) ?? [];
-  const isShared = (former: ReplicaId): boolean =>
-    [...document.version.keys()].some(
-      name =>
-        name !== replicaId &&
-        forebearsOf(name).includes(former) &&
-        hasNode(document, { replicaId: name, counter }),
-    );
-  return forebearsOf(replicaId).flatMap(former => (isShared(former) ? [] : { replicaId: former, counter }));
+/** The node that had `former` as its id. Undefined if nodes of two branches had it, since it could mean either. */
+function renamedNodeOf(document: Document, former: OpId): OpId | undefined {
+  const [node, other] = [...document.version.keys()]
+    .filter(name => document.context.forebears?.(name).includes(former.replicaId))
+    .map(replicaId => ({ replicaId, counter: former.counter }))
+    .filter(id => hasNode(document, id));
+  return other === undefined ? node : undefined;
+}
+
+export const formerIdsOf = (document: Document, { replicaId, counter }: OpId): OpId[] =>
+  (document.context.forebears?.(replicaId) ?? [])
+    .map(former => ({ replicaId: former, counter }))
+    .filter(former => renamedNodeOf(document, former)?.replicaId === replicaId);
+
+/** `key` itself, unless it is the earlier key of a node. */
+export function presentKeyOf(document: Document, key: string): string {
+  const id = parseOpId(key);
+  const node = id === undefined || hasNode(document, id) ? undefined : renamedNodeOf(document, id);
+  return node === undefined ? key : opKey(node);
 }
 
 export function formerKeysOf(document: Document, key: string): string[] {

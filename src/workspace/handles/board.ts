@@ -235,7 +235,8 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
   #card(reference: string): Item {
     return this.#pick('card', reference);
   }
-  #pick(what: 'column' | 'card', reference: string): Item {
+  #pick(what: 'column' | 'card', given: string): Item {
+    const reference = this.present(given);
     const tree = this.document.tree(boardTree).crdt;
     const nodes = this.candidates(
       boardTree,

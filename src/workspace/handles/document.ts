@@ -6,6 +6,7 @@ import { NodeIndex } from '../../crdt/views/name-index.ts';
 import { decodeSpan } from '../../base/time-span.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
+import { presentKeyOf } from '../../replica/documents/former-ids.ts';
 import { checkText, comparableTitle, WorkspaceError } from '../arguments.ts';
 import type { WorkspaceContext } from '../context.ts';
 import {
@@ -158,6 +159,14 @@ export abstract class DocumentHandle<Snapshot> {
   /** @internal */
   protected get document(): Document {
     return this.context.valuesOf(this.documentId).document;
+  }
+
+  /**
+   * A program may hold an id from before a fork (SYNC55).
+   * @internal
+   */
+  protected present(reference: string): string {
+    return presentKeyOf(this.document, reference);
   }
 
   /**

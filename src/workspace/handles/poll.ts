@@ -206,7 +206,8 @@ export class PollHandle extends DocumentHandle<PollSnapshot> {
     const { document } = this;
     const tree = document.tree(pollTree).crdt;
     const hidden = duplicateKeys(document);
-    const shown = hidden.get(reference) ?? reference;
+    const present = this.present(reference);
+    const shown = hidden.get(present) ?? present;
     const nodes = this.candidates(
       pollTree,
       shown,

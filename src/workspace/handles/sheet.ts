@@ -354,7 +354,8 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
   get #tree() {
     return this.document.tree(sheetTree).crdt;
   }
-  #slot(reference: string): SheetSlot {
+  #slot(given: string): SheetSlot {
+    const reference = this.present(given);
     const nodes = this.candidates(sheetTree, reference, id => this.#isSlot(id));
     // Which of the duplicates show depends on the requests.
     if (nodes.some(id => this.#hasDuplicates(id))) return pick('slot', this.#sheet().slots, reference);

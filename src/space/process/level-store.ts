@@ -15,12 +15,9 @@
  *   deletes, and the files grow for ever. So those rows are compacted explicitly.
  * - A deleted record stays readable in the files. So after an erasure they are all rewritten.
  */
-import { access, mkdir, readdir, rename } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
-import { ClassicLevel } from 'classic-level';
-import { concatBytes, fromHex, toHex } from '../../base/bytes.ts';
-import { batchIdBytes, type ReplicaId } from '../../base/ids.ts';
-import { counterMax } from '../../base/limits.ts';
+import { mkdir } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { fromHex } from '../../base/bytes.ts';
 import {
   batchKeyBytes,
   encodeHead,
@@ -33,7 +30,6 @@ import {
   rowKeyBytes,
   checksumRecord,
   snapshotKeyBytes,
-  type AnyRecordKind,
 } from '../../storage/records.ts';
 import { nobodyThere, type Reach } from '../../storage/failpoints.ts';
 import type {
@@ -41,46 +37,30 @@ import type {
   CommitResult,
   PackReader,
   ScrubStep,
-  Snapshot,
   Store,
   StoredSpace,
   StoreTransaction,
 } from '../../storage/store.ts';
 import { openPack } from '../../storage/pack-records.ts';
 import { TransientFailure } from '../runtime/failures.ts';
+import { codeOf, countAside, isFull, openDatabase, rescued } from './level-files.ts';
+import {
+  beyond,
+  keyed,
+  packKeysOf,
+  packWritesOf,
+  plain,
+  prefixes,
+  rowsOf,
+  type Database,
+  type Kind,
+} from './level-rows.ts';
 
-type Database = ClassicLevel<Uint8Array, Uint8Array>;
-
-/** One letter before each key gives its kind. */
-const prefixes: Readonly<Record<AnyRecordKind, number>> = {
-  batch: 0x62,
-  head: 0x68,
-  outbox: 0x6f,
-  agreement: 0x67,
-  snapshot: 0x73,
-  pack: 0x70,
-};
-/** Listing keys reads their values too, so each pack's key is also stored alone, under this letter. */
-const packListPrefix = 0x6c;
-const listed = (key: string): Uint8Array => concatBytes(Uint8Array.of(packListPrefix), fromHex(key));
 /** Two bytes: how many deletions of agreement rows are still followed by a purge, and 1 while one is due. */
 const purgeKey = Uint8Array.of(0x65);
 const laterPurges = 4;
-type Kind = AnyRecordKind;
-
 /** How many batches are read at once while opening: some megabytes of a large space. */
 const batchesAtOnce = 1000;
-
-function keyed(kind: Kind, key: Uint8Array): Uint8Array {
-  const bytes = new Uint8Array(1 + key.length);
-  bytes[0] = prefixes[kind];
-  bytes.set(key, 1);
-  return bytes;
-}
-const rangeOf = (kind: Kind, after?: Uint8Array) => ({
-  ...(after === undefined ? { gte: Uint8Array.of(prefixes[kind]) } : { gt: keyed(kind, after) }),
-  lt: Uint8Array.of(prefixes[kind] + 1),
-});
 
 /** Another process uses the folder. */
 export class StoreBusy extends Error {
@@ -368,29 +348,6 @@ function pointOf({ packed, droppedPacks, snapshot, durability }: StoreTransactio
   return snapshot === undefined ? durability : 'snapshot';
 }
 
-function packWritesOf({ packs = [], packed = [], droppedPacks = [] }: StoreTransaction) {
-  const removed = [
-    ...packed.map(batch => keyed('batch', batchKeyBytes(batch))),
-    ...droppedPacks.flatMap(key => [keyed('pack', fromHex(key)), listed(key)]),
-  ];
-  return [
-    ...packs.flatMap(({ key, bytes }) => [
-      {
-        type: 'put' as const,
-        key: keyed('pack', fromHex(key)),
-        value: checksumRecord('pack', fromHex(key), bytes),
-      },
-      { type: 'put' as const, key: listed(key), value: new Uint8Array() },
-    ]),
-    ...removed.map(key => ({ type: 'del' as const, key })),
-  ];
-}
-
-async function packKeysOf(database: Database): Promise<string[]> {
-  const keys = await database.keys({ gt: listed(''), lt: Uint8Array.of(packListPrefix + 1) }).all();
-  return keys.map(key => toHex(key.subarray(1)));
-}
-
 /** A record's header, and LevelDB's own. */
 const rowOverheadBytes = 24;
 const compactedBytesMin = 64 * 1024;
@@ -406,130 +363,4 @@ async function reclaim(database: Database, deletedBytes: number): Promise<void> 
   const all = [Uint8Array.of(0), Uint8Array.of(255)] as const;
   if (deletedBytes > reclaimedBytesMin && 4 * deletedBytes > (await database.approximateSize(...all)))
     await database.compactRange(...all);
-}
-
-async function openDatabase(folder: string): Promise<Database> {
-  const database: Database = new ClassicLevel(folder, {
-    keyEncoding: 'view',
-    valueEncoding: 'view',
-    compression: false,
-  });
-  try {
-    await database.open();
-  } catch (error) {
-    await database.close().catch(() => undefined);
-    throw error instanceof Error && error.cause !== undefined ? error.cause : error;
-  }
-  return database;
-}
-
-async function rowsOf(
-  database: Database,
-  kind: Kind,
-  limit: number,
-  after?: Uint8Array,
-): Promise<[key: Uint8Array, record: Uint8Array][]> {
-  const range = { ...rangeOf(kind, after), ...(limit === Infinity ? {} : { limit }) };
-  const rows = await database.iterator(range).all();
-  return rows.map(([key, record]) => [plain(key).subarray(1), plain(record)]);
-}
-
-/** Goes from log to log, and skips what the snapshot has of each without reading it. */
-async function beyond(
-  database: Database,
-  { clock }: Snapshot,
-): Promise<[key: Uint8Array, record: Uint8Array][]> {
-  const found: [Uint8Array, Uint8Array][] = [];
-  for (let from: Uint8Array | undefined; ;) {
-    const [first] = await rowsOf(database, 'batch', 1, from);
-    if (first === undefined) return found;
-    const key = readBatchKey(first[0]);
-    if (key === undefined) {
-      found.push(first);
-      from = first[0];
-      continue;
-    }
-    const { replicaId } = key;
-    const count = clock.get(replicaId) ?? 0;
-    const after = count === 0 ? undefined : lastKeyOf(replicaId, count - 1);
-    const end = lastKeyOf(replicaId, counterMax);
-    const rows = await database
-      .iterator({
-        ...(after === undefined ? { gte: keyed('batch', first[0]) } : { gt: keyed('batch', after) }),
-        lte: keyed('batch', end),
-      })
-      .all();
-    found.push(
-      ...rows.map(([key, record]): [Uint8Array, Uint8Array] => [plain(key).subarray(1), plain(record)]),
-    );
-    from = end;
-  }
-}
-
-/** A key after every batch with this number. */
-function lastKeyOf(replicaId: ReplicaId, sequence: number): Uint8Array {
-  return concatBytes(rowKeyBytes({ replicaId, sequence }), new Uint8Array(batchIdBytes).fill(255));
-}
-
-/**
- * LevelDB returns Buffers, whose `slice` is a view and not a copy. Code that takes a Uint8Array
- * does not expect that.
- */
-function plain({ buffer, byteOffset, length }: Uint8Array): Uint8Array {
-  return new Uint8Array(buffer, byteOffset, length);
-}
-
-/**
- * LevelDB cannot read its own files. First it repairs what it can. If it still cannot read them,
- * they are put aside.
- */
-async function rescued(folder: string, cause: unknown): Promise<Database> {
-  if (!isDamage(cause)) throw cause;
-  try {
-    await ClassicLevel.repair(folder);
-    const repaired = await openDatabase(folder);
-    // Even after the repair, the files may not be readable.
-    try {
-      for (const kind of Object.keys(prefixes) as Kind[]) await rowsOf(repaired, kind, Infinity);
-      return repaired;
-    } catch (error) {
-      await repaired.close();
-      throw error;
-    }
-  } catch (error) {
-    if (!isDamage(error)) throw error;
-    await rename(folder, `${folder}.damaged-${String((await countAside(folder)) + 1)}`);
-    return openDatabase(folder);
-  }
-}
-
-/** What LevelDB's own checks find, and what the system reports for a missing or empty file. */
-function isDamage(error: unknown): boolean {
-  if (!(error instanceof Error)) return false;
-  if (codeOf(error) === 'LEVEL_CORRUPTION') return true;
-  return (
-    codeOf(error) === 'LEVEL_IO_ERROR' && /Invalid argument|No such file or directory/.test(error.message)
-  );
-}
-
-async function countAside(folder: string): Promise<number> {
-  const parent = dirname(folder);
-  const exists = await access(parent).then(
-    () => true,
-    () => false,
-  );
-  const names = exists ? await readdir(parent) : [];
-  return names.filter(name => join(parent, name).startsWith(`${folder}.damaged-`)).length;
-}
-
-function codeOf(error: unknown): string {
-  return error instanceof Error && 'code' in error ? String(error.code) : '';
-}
-
-/** LevelDB only passes on the system's message, as text. */
-function isFull(error: unknown): boolean {
-  if (!(error instanceof Error)) return false;
-  return /No space left on device|Disk quota exceeded|ENOSPC|EDQUOT/.test(
-    `${codeOf(error)} ${error.message}`,
-  );
 }

@@ -22,6 +22,8 @@ interface Said {
   timer: number;
   /** When the lever was used in this page: a click, or the browser's event. */
   cutMs: number | undefined;
+  /** When it was used last. */
+  turnedMs?: number;
 }
 declare global {
   var said: Said | undefined;
@@ -51,10 +53,11 @@ function awaitCut(tab: Tab): Promise<void> {
       const isLever = event
         .composedPath()
         .some(one => one instanceof Element && one.getAttribute('role') === 'switch');
-      if (globalThis.said !== undefined && (event.type === 'offline' || isLever))
-        globalThis.said.cutMs ??= Date.now();
+      if (globalThis.said === undefined || (event.type === 'click' && !isLever)) return;
+      globalThis.said.cutMs ??= Date.now();
+      globalThis.said.turnedMs = Date.now();
     };
-    for (const type of ['click', 'offline']) addEventListener(type, cut, { capture: true });
+    for (const type of ['click', 'offline', 'online']) addEventListener(type, cut, { capture: true });
   }, null);
 }
 function end(tab: Tab): Promise<Said> {
@@ -77,6 +80,11 @@ function beatsUntil(tab: Tab, word: string): Promise<number> {
     [word, words] as const,
   );
 }
+/** The beats of `tab` that passed while the test was still on its way to Ana's lever. */
+async function beatsBeforeTurn(tab: Tab, ana: Tab): Promise<number> {
+  const turnedMs = await ana.evaluate(() => globalThis.said?.turnedMs ?? 0, null);
+  return tab.evaluate(ms => globalThis.beats?.atMs.filter(atMs => atMs < ms).length ?? 0, turnedMs);
+}
 /** The numbers of those that are here. */
 async function arrived(tab: Tab, mark: string): Promise<number[]> {
   return [...(await textOf(tab)).matchAll(new RegExp(`${mark}(\\d+)\\.`, 'g'))].map(([, n]) => Number(n));
@@ -98,7 +106,7 @@ export async function pull(ana: Tab, bo: Tab, turn: (on: boolean) => Promise<voi
   await awaitCut(ana);
   await countBeats(bo);
   await turn(false);
-  const suspected = await beatsUntilPeerIs(bo, 'silent');
+  const suspected = (await beatsUntilPeerIs(bo, 'silent')) - (await beatsBeforeTurn(bo, ana));
   expect(suspected).toBeLessThanOrEqual(healingBeatsMax);
   await expect.poll(() => connectedOf(bo)).toBe(0);
   const [anas, bos] = await Promise.all([end(ana), end(bo)]);
@@ -113,9 +121,11 @@ export async function pull(ana: Tab, bo: Tab, turn: (on: boolean) => Promise<voi
 
   await Promise.all([countBeats(ana), countBeats(bo)]);
   await turn(true);
+  const beatsToHeal = async (tab: Tab, word: string): Promise<number> =>
+    (await beatsUntil(tab, word)) - (await beatsBeforeTurn(tab, ana));
   const healed = await Promise.all([
-    beatsUntil(ana, ` b${String(bos.writtenMs.length - 1)}.`),
-    beatsUntil(bo, ` a${String(anas.writtenMs.length - 1)}.`),
+    beatsToHeal(ana, ` b${String(bos.writtenMs.length - 1)}.`),
+    beatsToHeal(bo, ` a${String(anas.writtenMs.length - 1)}.`),
   ]);
   test.info().annotations.push({
     type: 'beats of 250 ms',

@@ -40,11 +40,12 @@ export function countBeats(tab: Tab): Promise<void> {
     const session = globalThis.peerloom?.session;
     if (session === undefined) throw new Error('no session');
     const isCounting = globalThis.beats !== undefined;
-    globalThis.beats = { count: 0, peerStates: new Set() };
+    globalThis.beats = { count: 0, atMs: [], peerStates: new Set() };
     if (isCounting) return;
     const tick = () => {
       if (globalThis.beats === undefined) return;
       globalThis.beats.count++;
+      globalThis.beats.atMs.push(Date.now());
       for (const { state } of session.status().peers) globalThis.beats.peerStates.add(state);
     };
     if (Object.hasOwn(session, 'runtime')) session.runtime.use({ tick });

@@ -33,7 +33,7 @@ interface OpenedSession extends SpaceSession {
 
 declare global {
   var peerloom: { readonly session: OpenedSession } | undefined;
-  var beats: { count: number; readonly peerStates: Set<string> } | undefined;
+  var beats: { count: number; readonly atMs: number[]; readonly peerStates: Set<string> } | undefined;
   /** When something came on the control lane. */
   var controlMs: number[] | undefined;
 }

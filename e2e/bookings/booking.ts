@@ -172,5 +172,5 @@ export async function split(
   apart: boolean,
 ): Promise<void> {
   const names = there.map(({ name }) => name);
-  for (const one of here) await one.writer.switchLinks(names, !apart);
+  await Promise.all(here.map(one => one.writer.switchLinks(names, !apart)));
 }

@@ -41,7 +41,7 @@ async function team(browser: Browser, url: string, options: BrowserContextOption
   return { ana, bo, bar: bo.page.getByRole('region', { name: 'Changes since you looked' }) };
 }
 
-test('changes are marked in place through a reload, and a deleted rule can be put back', async ({
+test('changes are marked in place through a reload, and a deleted rule can be put back @rest', async ({
   browser,
   server,
 }) => {

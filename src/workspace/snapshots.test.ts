@@ -87,47 +87,51 @@ const workspaceOf = (space: Space) => openWorkspace(space, { repair: false });
 const withoutOwner = (snapshot: unknown): unknown =>
   JSON.parse(JSON.stringify(snapshot, (key, value: unknown) => (key === 'mine' ? undefined : value)));
 
-test('after any edits, local or remote, patched snapshots equal fresh ones, share the rest, and reach subscribers', async () => {
-  const random = new SeededRandom('snapshots');
-  const spaces = [await network.open('Ana'), await network.open('Bo')];
-  const workspaces = await Promise.all(spaces.map(workspaceOf));
-  workspaces[0]!.create('board', 'Board');
-  workspaces[0]!.create('poll', 'Poll');
-  workspaces[0]!.create('bookings', 'Sheet');
-  await network.sync(...spaces);
-  const last = workspaces.map(snapshotsOf);
-  const told = workspaces.map(workspace => {
-    const snapshots = [...snapshotsOf(workspace)];
-    for (const [at, one] of [workspace, ...Object.values(handlesOf(workspace))].entries())
-      one.subscribe((snapshot: unknown) => (snapshots[at] = snapshot));
-    return snapshots;
-  });
-  const check = (who: number): void => {
-    const snapshots = snapshotsOf(workspaces[who]!);
-    for (const [at, snapshot] of snapshots.entries()) {
-      expectShared(last[who]![at], snapshot);
-      expect(told[who]![at]).toBe(snapshot);
+test(
+  'after any edits, local or remote, patched snapshots equal fresh ones, share the rest, and reach subscribers',
+  { tags: 'rest' },
+  async () => {
+    const random = new SeededRandom('snapshots');
+    const spaces = [await network.open('Ana'), await network.open('Bo')];
+    const workspaces = await Promise.all(spaces.map(workspaceOf));
+    workspaces[0]!.create('board', 'Board');
+    workspaces[0]!.create('poll', 'Poll');
+    workspaces[0]!.create('bookings', 'Sheet');
+    await network.sync(...spaces);
+    const last = workspaces.map(snapshotsOf);
+    const told = workspaces.map(workspace => {
+      const snapshots = [...snapshotsOf(workspace)];
+      for (const [at, one] of [workspace, ...Object.values(handlesOf(workspace))].entries())
+        one.subscribe((snapshot: unknown) => (snapshots[at] = snapshot));
+      return snapshots;
+    });
+    const check = (who: number): void => {
+      const snapshots = snapshotsOf(workspaces[who]!);
+      for (const [at, snapshot] of snapshots.entries()) {
+        expectShared(last[who]![at], snapshot);
+        expect(told[who]![at]).toBe(snapshot);
+      }
+      last[who] = snapshots;
+    };
+    for (let round = 0; round < share(30); round++) {
+      network.partition(['Ana']);
+      for (let n = 0; n < 20; n++) {
+        const who = random.below(2);
+        await edit(workspaces[who]!, random);
+        check(who);
+      }
+      network.heal();
+      // It reads everything for the first time.
+      const third = await network.open('Cy');
+      await network.sync(...spaces, third);
+      const fresh = withoutOwner(snapshotsOf(await workspaceOf(third)));
+      await third.close();
+      last.splice(0, 2, ...workspaces.map(snapshotsOf));
+      expect(last.map(withoutOwner)).toEqual([fresh, fresh]);
+      for (const who of [0, 1]) check(who);
     }
-    last[who] = snapshots;
-  };
-  for (let round = 0; round < share(30); round++) {
-    network.partition(['Ana']);
-    for (let n = 0; n < 20; n++) {
-      const who = random.below(2);
-      await edit(workspaces[who]!, random);
-      check(who);
-    }
-    network.heal();
-    // It reads everything for the first time.
-    const third = await network.open('Cy');
-    await network.sync(...spaces, third);
-    const fresh = withoutOwner(snapshotsOf(await workspaceOf(third)));
-    await third.close();
-    last.splice(0, 2, ...workspaces.map(snapshotsOf));
-    expect(last.map(withoutOwner)).toEqual([fresh, fresh]);
-    for (const who of [0, 1]) check(who);
-  }
-});
+  },
+);
 
 test(
   'snapshots go on after an erasure has replaced the documents, and equal those after reopening',

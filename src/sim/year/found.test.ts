@@ -76,11 +76,15 @@ test('[BOOK6] [GUEST20] [GUEST21] closing sign-ups, replies and booking for othe
   expect(Object.keys(counts).sort()).toEqual(['bookingsForOthers', 'closedChecks']);
 });
 
-test('[BOOK8] [BOOK9] [BOOK10] every decision keeps the sheet’s rules as the decider knew them', async () => {
-  const { violation, counts } = await runRules(planRules('2'));
-  expect(violation).toBeUndefined();
-  expect(Object.keys(counts).sort()).toEqual(['promotions', 'refusals', 'removals', 'takenChecks']);
-});
+test(
+  '[BOOK8] [BOOK9] [BOOK10] every decision keeps the sheet’s rules as the decider knew them',
+  { tags: 'rest' },
+  async () => {
+    const { violation, counts } = await runRules(planRules('2'));
+    expect(violation).toBeUndefined();
+    expect(Object.keys(counts).sort()).toEqual(['promotions', 'refusals', 'removals', 'takenChecks']);
+  },
+);
 
 test('[GUEST20] [GUEST23] guests move up the waiting list in order, and see only shared replies', async () => {
   const { violation, counts } = await runPotluck(planPotluck('14'));

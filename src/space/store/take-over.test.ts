@@ -15,47 +15,51 @@ function warnings() {
   return warn;
 }
 
-test('[AGREE41] [STORE16] only an admin takes over, and all can list what that has undone', async () => {
-  const warn = warnings();
-  let ana = await open('ana');
-  const { link } = ana;
-  const bo = await open('bo', { link });
-  await bo.store.transact(tx => ['kept', 'deleted', 'both'].forEach(key => tx.put(key, 0)));
-  await makeAdmin(ana, bo);
-  await ana.close();
-  // A third device would have made three voters.
-  const cy = await open('cy', { link });
-  ana = await open('ana', { link, signaling: [] });
-  await ana.store.transact(tx => {
-    tx.put('both', 'Ana');
-    tx.put('hers', 50);
-    tx.delete('deleted');
-    tx.publish('mail', 'paid');
-  });
-  const [byEditor, byAdmin] = await Promise.all([
-    open('dov', { link, signaling: [] }).then(({ store }) => store.takeOver()),
-    bo.store.takeOver(),
-  ]);
-  expect([byEditor, byAdmin]).toEqual([{ ok: false, reason: 'not-admin' }, { ok: true }]);
-  await bo.store.transact(tx => tx.put('both', 'Bo'));
-  const notified = vi.fn();
-  cy.store.onStatus(({ conflicts }) => notified(conflicts));
-  await ana.close();
-  ana = await open('ana', { link });
-  await vi.waitFor(() => expect(notified).toHaveBeenLastCalledWith(4), soon);
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining('store.conflicts()'));
-  const conflicts = await ana.store.conflicts();
-  expect(withoutIds(conflicts)).toEqual([
-    { kind: 'key', key: 'both', lost: 'Ana', value: 'Bo' },
-    { kind: 'key', key: 'deleted', lost: undefined, value: 0 },
-    { kind: 'key', key: 'hers', lost: 50, value: undefined },
-    { kind: 'message', key: 'mail', lost: 'paid', value: undefined },
-  ]);
-  expect(Object.fromEntries(await ana.store.list())).toEqual({ kept: 0, deleted: 0, both: 'Bo' });
-  await expect(bo.store.dismissConflicts(['both'] as never)).rejects.toThrow('a list from conflicts()');
-  await bo.store.dismissConflicts(conflicts);
-  expect(await cy.store.conflicts()).toEqual([]);
-});
+test(
+  '[AGREE41] [STORE16] only an admin takes over, and all can list what that has undone',
+  { tags: 'rest' },
+  async () => {
+    const warn = warnings();
+    let ana = await open('ana');
+    const { link } = ana;
+    const bo = await open('bo', { link });
+    await bo.store.transact(tx => ['kept', 'deleted', 'both'].forEach(key => tx.put(key, 0)));
+    await makeAdmin(ana, bo);
+    await ana.close();
+    // A third device would have made three voters.
+    const cy = await open('cy', { link });
+    ana = await open('ana', { link, signaling: [] });
+    await ana.store.transact(tx => {
+      tx.put('both', 'Ana');
+      tx.put('hers', 50);
+      tx.delete('deleted');
+      tx.publish('mail', 'paid');
+    });
+    const [byEditor, byAdmin] = await Promise.all([
+      open('dov', { link, signaling: [] }).then(({ store }) => store.takeOver()),
+      bo.store.takeOver(),
+    ]);
+    expect([byEditor, byAdmin]).toEqual([{ ok: false, reason: 'not-admin' }, { ok: true }]);
+    await bo.store.transact(tx => tx.put('both', 'Bo'));
+    const notified = vi.fn();
+    cy.store.onStatus(({ conflicts }) => notified(conflicts));
+    await ana.close();
+    ana = await open('ana', { link });
+    await vi.waitFor(() => expect(notified).toHaveBeenLastCalledWith(4), soon);
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('store.conflicts()'));
+    const conflicts = await ana.store.conflicts();
+    expect(withoutIds(conflicts)).toEqual([
+      { kind: 'key', key: 'both', lost: 'Ana', value: 'Bo' },
+      { kind: 'key', key: 'deleted', lost: undefined, value: 0 },
+      { kind: 'key', key: 'hers', lost: 50, value: undefined },
+      { kind: 'message', key: 'mail', lost: 'paid', value: undefined },
+    ]);
+    expect(Object.fromEntries(await ana.store.list())).toEqual({ kept: 0, deleted: 0, both: 'Bo' });
+    await expect(bo.store.dismissConflicts(['both'] as never)).rejects.toThrow('a list from conflicts()');
+    await bo.store.dismissConflicts(conflicts);
+    expect(await cy.store.conflicts()).toEqual([]);
+  },
+);
 
 test(
   '[AGREE32] [AGREE43] a restored folder makes itself the admin, and its empty store gives way to the real one',

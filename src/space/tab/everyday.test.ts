@@ -76,33 +76,37 @@ test('tabs that open a new name at once share one space, which is listed until i
   expect(await listSpaces()).toEqual(before);
 });
 
-test('under useSpace, a page that returns from the cache goes on, although another has its tab index', async () => {
-  let last: OpenedSpace | undefined;
-  function App(): null {
-    last = useSpace({ store: true });
-    return null;
-  }
-  const root = createRoot(document.createElement('main'));
-  root.render(createElement(App));
-  onTestFinished(() => root.unmount());
-  await expect.poll(() => last?.space !== undefined).toBe(true);
-  const space = last!.space!;
-  const items = space.document('d').list('items');
-  items.push('first');
-  await space.store.transact(tx => tx.put('n', 1));
-  await expect.poll(() => space.runtime.driver.isAtRest).toBe(true);
+test(
+  'under useSpace, a page that returns from the cache goes on, although another has its tab index',
+  { tags: 'rest' },
+  async () => {
+    let last: OpenedSpace | undefined;
+    function App(): null {
+      last = useSpace({ store: true });
+      return null;
+    }
+    const root = createRoot(document.createElement('main'));
+    root.render(createElement(App));
+    onTestFinished(() => root.unmount());
+    await expect.poll(() => last?.space !== undefined).toBe(true);
+    const space = last!.space!;
+    const items = space.document('d').list('items');
+    items.push('first');
+    await space.store.transact(tx => tx.put('n', 1));
+    await expect.poll(() => space.runtime.driver.isAtRest).toBe(true);
 
-  dispatchEvent(new PageTransitionEvent('pagehide', { persisted: true }));
-  await expect.poll(async () => (await spaceLocks()).join()).not.toContain(space.runtime.spaceId);
-  const other = await openSpace({ link: space.link, store: true, instance: 'other' });
-  other.document('d').list('items').push('second');
-  await other.store.transact(tx => tx.put('n', Number(tx.get('n')) + 1));
-  dispatchEvent(new PageTransitionEvent('pageshow', { persisted: true }));
+    dispatchEvent(new PageTransitionEvent('pagehide', { persisted: true }));
+    await expect.poll(async () => (await spaceLocks()).join()).not.toContain(space.runtime.spaceId);
+    const other = await openSpace({ link: space.link, store: true, instance: 'other' });
+    other.document('d').list('items').push('second');
+    await other.store.transact(tx => tx.put('n', Number(tx.get('n')) + 1));
+    dispatchEvent(new PageTransitionEvent('pageshow', { persisted: true }));
 
-  await expect.poll(() => items.toArray(), { timeout: 30_000 }).toEqual(['first', 'second']);
-  items.push('third');
-  await expect.poll(() => other.document('d').list('items').length, { timeout: 30_000 }).toBe(3);
-  await other.close();
-  expect([last!.space, await space.store.get('n')]).toEqual([space, 2]);
-  expect(space.runtime.replica.forkedDevices.size).toBe(0);
-});
+    await expect.poll(() => items.toArray(), { timeout: 30_000 }).toEqual(['first', 'second']);
+    items.push('third');
+    await expect.poll(() => other.document('d').list('items').length, { timeout: 30_000 }).toBe(3);
+    await other.close();
+    expect([last!.space, await space.store.get('n')]).toEqual([space, 2]);
+    expect(space.runtime.replica.forkedDevices.size).toBe(0);
+  },
+);

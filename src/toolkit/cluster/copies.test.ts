@@ -43,7 +43,7 @@ test.for([true, false])(
   },
 );
 
-test('a backup that is written over the member’s own files is refused', async () => {
+test('a backup that is written over the member’s own files is refused', { tags: 'rest' }, async () => {
   await deposit('ana');
   const marker = await markerOf('ana');
   const backup = await readFile(marker);

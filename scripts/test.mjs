@@ -158,6 +158,8 @@ async function main() {
   }
   say(`PEERLOOM_SEED=${commitSeed()}`);
   await ensureInstalled();
+  // Each Node process that a test starts would strip the sources' types again, which is most of its start.
+  process.env.NODE_COMPILE_CACHE ??= join(ROOT, 'node_modules', '.cache', 'node');
   if (options.parts.has('browser') || options.parts.has('e2e')) ensureChromium();
   if (options.since !== undefined) Object.assign(options, await affectedSince(options.since));
   // Component tests leave a core free, and often wait for a frame.

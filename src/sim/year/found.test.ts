@@ -104,7 +104,11 @@ test(
   },
 );
 
-test('[AGREE38] a tab that thaws and takes the vote over does not take queued messages for a copy', async () => {
-  const { violation } = await runPhones(planPhones('143124'));
-  expect(violation).toBeUndefined();
-});
+test(
+  '[AGREE38] a tab that thaws and takes the vote over does not take queued messages for a copy',
+  { tags: 'rest' },
+  async () => {
+    const { violation } = await runPhones(planPhones('143124'));
+    expect(violation).toBeUndefined();
+  },
+);

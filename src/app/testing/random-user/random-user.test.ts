@@ -73,8 +73,11 @@ else {
   test('no word is lost or invented with a shortcut directly before bold words', { tags: 'rest' }, () =>
     expectSeeds([3142]),
   );
-  test('no word is lost or invented with a new item after a line break that an undone move carries away', () =>
-    expectSeeds([779]));
+  test(
+    'no word is lost or invented with a new item after a line break that an undone move carries away',
+    { tags: 'rest' },
+    () => expectSeeds([779]),
+  );
   test('no word is lost or invented in code, formulas and callouts', { tags: 'rest' }, async () => {
     for (const one of await fc.sample(new Stories('technical'), { seed: 1, numRuns: 4 })) {
       const { faults } = await runStory(openInPage, one);

@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { beforeAll, expect, inject, test, vi } from 'vitest';
 import { page } from 'vitest/browser';
 import '../../../ui/tokens.css';
+import { loadTypesetter } from '../../technical/formula.ts';
 import { openInPage } from './in-page.ts';
 import { reportOf, runSeed, runStory } from './run-story.ts';
 import { Stories, type Story } from './story.ts';
@@ -79,10 +80,13 @@ else {
     () => expectSeeds([779]),
   );
   test('no word is lost or invented in code, formulas and callouts', { tags: 'rest' }, async () => {
+    // Otherwise it would load in real time, at some step of a story.
+    await loadTypesetter();
     for (const one of await fc.sample(new Stories('technical'), { seed: 1, numRuns: 4 })) {
       const { faults } = await runStory(openInPage, one);
       // The model expects TeX to show as it was typed, and the export's judge draws no callouts or formulas.
-      expect(faults.filter(fault => !/^(?:syntax|altered|views):/.test(fault))).toEqual([]);
+      // A formula shows its source under the caret.
+      expect(faults.filter(fault => !/^(?:syntax|altered|views):|^unfolded:.*\$/.test(fault))).toEqual([]);
     }
   });
   test('random co-editing loses and invents no word for 40 more seeds', { tags: 'slow' }, () =>

@@ -1,5 +1,6 @@
 /** A random space shows the same after a backup and a restore, and after an export and an import. */
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import { BlobReader, ZipReader } from '@zip.js/zip.js/lib/zip-core-custom.js';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { newDocumentId } from '../../base/ids.ts';
@@ -47,6 +48,9 @@ test('an export with an attached file can be imported', async () => {
   const { name, blob } = await exported(first, 'Choir', 'markdown');
   const files = (await (await imported(name, blob)).files()).list();
   expect(files.map(file => file.name)).toEqual(['May.txt']);
+  // Other programs compare each entry's header with the directory.
+  for (const entry of await new ZipReader(new BlobReader(blob), { useWebWorkers: false }).getEntries())
+    if (!entry.directory) expect((await entry.arrayBuffer()).byteLength).toBe(entry.uncompressedSize);
 });
 
 test('a space comes back from a backup', { tags: 'slow' }, async () => {

@@ -43,6 +43,12 @@ function pathOf({ name }: SpaceFile, taken: Map<string, number>): string {
   return `files/${freeName(stem, extension, taken)}`;
 }
 
+/**
+ * fflate 0.8.4 says in an entry's header that its sizes follow it, but not in the directory, and strict readers
+ * refuse that. It writes `flag` to both, from bit 1 on, and that is bit 3.
+ */
+const sizesFollow = { flag: 4 };
+
 export async function withAttachments(
   session: SpaceSession,
   exported: ExportedFile,
@@ -73,7 +79,7 @@ export async function withAttachments(
       missing.push(file.name);
       continue;
     }
-    const entry = new ZipPassThrough(pathOf(file, taken));
+    const entry = Object.assign(new ZipPassThrough(pathOf(file, taken)), sizesFollow);
     paths.set(file.id, entry.filename);
     zip.add(entry);
     for (let at = 0; at < blob.size; at += partBytes / 8) {
@@ -98,7 +104,7 @@ export async function withAttachments(
       return relativePath(from, path).replace(/[ ()%#]/g, letter => `%${letter.charCodeAt(0).toString(16)}`);
     });
   for (const [name, content] of Object.entries(documents)) {
-    const entry = new ZipDeflate(name);
+    const entry = Object.assign(new ZipDeflate(name), sizesFollow);
     zip.add(entry);
     entry.push(
       /\.(?:md|html)$/.test(name)

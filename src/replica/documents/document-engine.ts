@@ -69,6 +69,9 @@ export const documentEngine: DocumentEngine = {
   apply(document, batch) {
     const applied = document.apply(batch);
     if (applied.ok) return applied;
+    // A carrier has placed its edits already. Placing them again would depend on which other carriers have come.
+    const skipped = document.apply(withoutErasedEdits(batch));
+    if (skipped.ok) return skipped;
     const translated = withErasedNames(batch, document);
     const placed = document.apply(translated);
     return { ...(placed.ok ? placed : document.apply(withoutErasedEdits(translated))), translated };

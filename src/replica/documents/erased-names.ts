@@ -4,10 +4,11 @@
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { contains } from '../../clocks/dotted-version-vector.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { registerKind } from '../../crdt/document/kinds.ts';
+import { registerKind, type LeafOp } from '../../crdt/document/kinds.ts';
 import {
   countersOfBatch,
   pathOf,
@@ -42,11 +43,30 @@ export function counterpartOf(document: Document, { parent, key, kind }: Contain
   return name === undefined ? undefined : map?.child(name, kind);
 }
 
+const containerAt = (document: Document, { parent, key, kind }: ContainerId): Container | undefined =>
+  parent === undefined ? document.containers : containerAt(document, parent)?.child(key, kind);
+
+/** The values that take the batch's edits under the names that it gives them. */
+function acceptingOf(batch: DocumentBatch, document: Document): Set<Container | undefined> {
+  const edits = batch.entries.filter(entry => entry.type === 'edit');
+  const accepting = [...groupBy(edits, ({ container }) => containerAt(document, container))].filter(
+    ([container, entries]) =>
+      container?.edited === true &&
+      container.kind?.refuse(
+        container.leaf(document.context),
+        entries.flatMap(({ ops }) => ops as readonly LeafOp[]),
+      ) === undefined,
+  );
+  return new Set(accepting.map(([container]) => container));
+}
+
 /** For a batch that was refused, since it refers to what lies under another name. */
 export function withErasedNames(batch: DocumentBatch, document: Document): DocumentBatch {
   const place = (id: ContainerId): ContainerId =>
     counterpartOf(document, id)?.id ?? { ...id, parent: id.parent && place(id.parent) };
+  const accepting = acceptingOf(batch, document);
   const translate = (entry: Entry): Entry => {
+    if (accepting.has(containerAt(document, entry.container))) return entry;
     const container = place(entry.container);
     const { parent, key } = container;
     const isRewritten =

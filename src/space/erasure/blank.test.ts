@@ -32,7 +32,7 @@ test('[ERASE4] what is deleted from any kind of value leaves the disk', { tags: 
   }),
 );
 
-test.each([1, 2, 3])(
+test.each([1, 2, 9, 22])(
   '[ERASE4] [ERASE6] random edits by three devices, two of them offline, converge through two erasures of history (seed %i)',
   { timeout: 120_000, tags: 'slow' },
   seed =>

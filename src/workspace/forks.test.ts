@@ -23,6 +23,7 @@ test('[SYNC55] a program keeps using the ids of items that a fork has renamed', 
     const board = bo.workspace.create('board', 'Sprint');
     const column = board.addColumn('Later');
     const card = board.addCard(column, { title: 'Order antennas' });
+    const node = bo.space.document('notes').tree('outline').create({ parent: 'root', index: 0 });
     const poll = bo.workspace.create('poll', 'Lunch');
     const answer = poll.addAnswer('Soup');
     await world.sleep(5000);
@@ -40,5 +41,10 @@ test('[SYNC55] a program keeps using the ids of items that a fork has renamed', 
     expect(cards().map(({ title }) => title)).toEqual(['Order two antennas', 'Ask']);
     lunch.renameAnswer(answer, 'Stew');
     expect(lunch.toJSON().answers).toMatchObject([{ title: 'Stew' }]);
+    const outline = ana.space.document('notes').tree('outline');
+    expect(outline.children()).not.toContainEqual(node);
+    outline.set(node, 'title', 'Intro');
+    outline.create({ parent: node, index: 0 });
+    expect(outline.toJSON()).toMatchObject([{ values: { title: 'Intro' }, children: [{}] }]);
   }),
 );

@@ -8,11 +8,15 @@ import { parseOpId } from '../../crdt/parse-op-id.ts';
 import { hasNode } from './node-renaming.ts';
 
 /** The node that had `former` as its id. Undefined if nodes of two branches had it, since it could mean either. */
-function renamedNodeOf(document: Document, former: OpId): OpId | undefined {
+export function renamedNodeOf(
+  document: Document,
+  former: OpId,
+  exists = (id: OpId): boolean => hasNode(document, id),
+): OpId | undefined {
   const [node, other] = [...document.version.keys()]
     .filter(name => document.context.forebears?.(name).includes(former.replicaId))
     .map(replicaId => ({ replicaId, counter: former.counter }))
-    .filter(id => hasNode(document, id));
+    .filter(exists);
   return other === undefined ? node : undefined;
 }
 

@@ -2,12 +2,15 @@
  * Binds a handle to a path. A key change replaces the document, and a `set` the containers under a key, so each
  * call looks its value up again.
  */
+import type { OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import { Document } from '../../crdt/document/document.ts';
 import type { Binding } from '../../crdt/document/handles/handle.ts';
 import { kindName, mapCode } from '../../crdt/document/kinds.ts';
 import { logContext } from '../../crdt/log-context.ts';
+import type { Tree } from '../../crdt/tree/tree.ts';
 import type { Value } from '../../crdt/value.ts';
+import { renamedNodeOf } from '../../replica/documents/former-ids.ts';
 import { collectionKeys } from './collection-layout.ts';
 import { keysOf, kindsFor, mapIn, slotOf, type MapView, type Slot } from './slots.ts';
 import { MapSnapshot, type Reader } from './snapshot.ts';
@@ -78,6 +81,14 @@ export class PathBinding implements Binding {
     const slot = slotOf(view, this.#key);
     const isShown = reader instanceof MapSnapshot && slot.kind === kindName(this.#kind);
     return isShown ? reader.readAt(view, this.#key, slot) : undefined;
+  }
+
+  /** A program may hold an id from before a fork (SYNC55). */
+  presentId(node: OpId): OpId {
+    const { document } = this;
+    const tree = this.container.leaf(document.context) as Tree;
+    const exists = (id: OpId): boolean => tree.parentOf(id) !== undefined;
+    return exists(node) ? node : (renamedNodeOf(document, node, exists) ?? node);
   }
 
   get container(): Container {

@@ -4,6 +4,7 @@
  * handles of one value are equivalent, and an edit through the handle of a removed value brings the
  * value back.
  */
+import type { OpId } from '../../context.ts';
 import type { Container } from '../container.ts';
 import type { Document } from '../document.ts';
 import type { LeafChange, LeafOp } from '../kinds.ts';
@@ -25,6 +26,8 @@ export interface Binding {
   transact(edits: () => void): Edited;
   /** The value's part of a snapshot that is kept up to date, if there is one. */
   snapshot?(): unknown;
+  /** For a tree: the present id of a node that a fork has renamed. */
+  presentId?(node: OpId): OpId;
 }
 
 /**

@@ -16,7 +16,7 @@ export class DocumentTree extends Handle {
 
   /** The children of `parent`, in order. */
   children(parent: Parent = 'root'): readonly OpId[] {
-    return this.crdt.children(parent);
+    return this.crdt.children(this.#id(parent));
   }
 
   /** The root's children, each as `{ id, values, children }`. */
@@ -35,28 +35,28 @@ export class DocumentTree extends Handle {
 
   /** How many children `parent` has. */
   countIn(parent: Parent): number {
-    return this.crdt.countIn(parent);
+    return this.crdt.countIn(this.#id(parent));
   }
 
   /** Where `node` is; `undefined` if it is unknown here. */
   spotOf(node: OpId): Spot | undefined {
-    return this.crdt.spotOf(node);
+    return this.crdt.spotOf(this.#id(node));
   }
 
   /** Whether `node` is in the trash, itself or through one of its parents. */
   isDeleted(node: OpId): boolean {
-    return this.crdt.isDeleted(node);
+    return this.crdt.isDeleted(this.#id(node));
   }
 
   /**
    * Everything in `parent`, with each node before its children. `depth` is 0 for direct children.
    */
   walk(parent: Parent = 'root'): IterableIterator<{ readonly id: OpId; readonly depth: number }> {
-    return this.crdt.walk(parent);
+    return this.crdt.walk(this.#id(parent));
   }
 
   get(node: OpId, key: string): Value | undefined {
-    return immutable(this.crdt.get(node, key));
+    return immutable(this.crdt.get(this.#id(node), key));
   }
 
   /** @internal The operation that put `node` where it is. */
@@ -66,57 +66,65 @@ export class DocumentTree extends Handle {
 
   /** The operation that last set `key` of `node`. */
   writeOf(node: OpId, key: string): OpId | undefined {
-    return this.crdt.writeOf(node, key);
+    return this.crdt.writeOf(this.#id(node), key);
   }
 
   /** The values of `node` by key, keys sorted. */
   values(node: OpId): ReadonlyMap<string, Value> {
-    return new Map([...this.crdt.values(node)].map(([key, value]) => [key, immutable(value)]));
+    return new Map([...this.crdt.values(this.#id(node))].map(([key, value]) => [key, immutable(value)]));
   }
 
   /** Whether `node` can move into `parent` without being inside itself. */
   canMove(node: OpId, parent: Parent): boolean {
-    return this.crdt.canMove(node, parent);
+    return this.crdt.canMove(this.#id(node), this.#id(parent));
   }
 
   /** Makes a node and returns its name. This is a transaction of its own, unless one is open. */
   create(spot: Spot, values?: Readonly<Record<string, Value>>): OpId {
+    const at = { ...spot, parent: this.#id(spot.parent) };
     let made: OpId | undefined;
     this.edit(
       () => {
-        const ops = this.crdt.localCreate(spot, values);
+        const ops = this.crdt.localCreate(at, values);
         made = { ...ops[0].id };
         return ops;
       },
-      () => (made === undefined ? [] : [placed(made, null, spot), ...setsOf(made, values ?? {})]),
+      () => (made === undefined ? [] : [placed(made, null, at), ...setsOf(made, values ?? {})]),
     );
     return made as OpId;
   }
 
   /** Moves `node` so that it ends at `spot`: `index` counts its new siblings, not itself. */
   move(node: OpId, spot: Spot): Edited {
-    return this.#moved(node, () => this.crdt.localMove(node, spot));
+    return this.#moved(this.#id(node), id =>
+      this.crdt.localMove(id, { ...spot, parent: this.#id(spot.parent) }),
+    );
   }
 
   /** Moves `node`, with everything in it, to the trash. */
   delete(node: OpId): Edited {
-    return this.#moved(node, () => this.crdt.localDelete(node));
+    return this.#moved(this.#id(node), id => this.crdt.localDelete(id));
   }
 
   /** Sets `key` of `node`; without a value, removes it. */
   set(node: OpId, key: string, value?: Value): Edited {
+    const id = this.#id(node);
     return this.edit(
-      () => this.crdt.localSet(node, key, value),
-      () => setsOf(node, { [key]: value }),
+      () => this.crdt.localSet(id, key, value),
+      () => setsOf(id, { [key]: value }),
     );
   }
 
-  #moved(node: OpId, run: () => readonly TreeOp[]): Edited {
+  #id<Name extends Parent>(name: Name): Name | OpId {
+    return typeof name === 'string' ? name : (this.binding.presentId?.(name) ?? name);
+  }
+
+  #moved(node: OpId, run: (node: OpId) => readonly TreeOp[]): Edited {
     let from: Spot | undefined;
     return this.edit(
       () => {
         from = this.spotOf(node);
-        return run();
+        return run(node);
       },
       () => {
         const to = this.spotOf(node);

@@ -1,5 +1,6 @@
 /** A booking sheet as a person uses it, and the group behind it as a test looks at it. */
 import { expect, type Browser, type Page } from '@playwright/test';
+import type { ReplicaId } from '../../src/base/ids.ts';
 import type { RaftGroupView } from '../../src/replica/raft-group/view.ts';
 import { soonStable } from './group-tuning.ts';
 import { Writer } from '../support/writer.ts';
@@ -171,6 +172,14 @@ export async function split(
   there: readonly Booker[],
   apart: boolean,
 ): Promise<void> {
-  const names = there.map(({ name }) => name);
-  await Promise.all(here.map(one => one.writer.switchLinks(names, !apart)));
+  // All at once: while a side is still reached through somebody, the others replace its voter.
+  const ids = (await Promise.all(there.map(({ writer }) => writer.replicaId()))) as ReplicaId[];
+  await Promise.all(
+    here.map(({ page }) =>
+      page.evaluate(([ids, on]) => ids.forEach(id => globalThis.peerloom?.session.setLink(id, on)), [
+        ids,
+        !apart,
+      ] as const),
+    ),
+  );
 }

@@ -21,10 +21,7 @@ test('five devices, three of which decide, are split: the same slot booked on bo
   await cleo.book('Saturday 10:00');
   await expect(cleo.wish('Saturday 10:00')).toHaveText('Confirmed');
   await expect(ana.wish('Saturday 10:00')).toHaveText(/^Requested\. Waiting for /);
-  // While the links are switched off one by one, she may still learn that her vote was replaced.
-  await expect(ana.deciding).toContainText(
-    /offline, so new bookings wait\.|confirm bookings without this device/,
-  );
+  await expect(ana.deciding).toContainText('offline, so new bookings wait.');
   for (const one of [dev, eli])
     await expect(one.slot('Saturday 10:00').locator('.owner')).toContainText(winner);
   for (const one of [ana, bo]) await expect(one.slot('Saturday 10:00').locator('.owner')).toHaveCount(0);

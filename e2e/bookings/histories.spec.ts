@@ -7,7 +7,6 @@ import { casModel } from '../../src/toolkit/consistency/linearizability/models/c
 import { bookers, errorsOf, five, sidesOf, split } from './booking.ts';
 import { historyOf, stop, toldTo, work } from './recorded.ts';
 import { expect, test } from '../support/test.ts';
-import type { ReplicaId } from '../../src/base/ids.ts';
 
 test(
   'five tabs’ bookings and swaps are linearizable through a partition and a leader crash; with a double confirmation they are not',
@@ -16,16 +15,7 @@ test(
     const all = await bookers(browser, server.url, five, { voters: 3 });
     const [[ana, bo], [cleo, dev, eli]] = await sidesOf(all);
     const working = [bo, cleo, dev, eli].map((one, n) => work(one, 'bcde'.charAt(n)));
-    // At once, not switch by switch: in between, the leader would replace a voter that it has lost.
-    const others = await Promise.all([cleo, dev, eli].map(({ writer }) => writer.replicaId()));
-    await Promise.all(
-      [ana, bo].map(({ page }) =>
-        page.evaluate(
-          ids => ids.forEach(id => globalThis.peerloom?.session.setLink(id, false)),
-          others as ReplicaId[],
-        ),
-      ),
-    );
+    await split([ana, bo], [cleo, dev, eli], true);
     await expect
       .poll(() => cleo.leads().then(async leads => leads || (await dev.leads()) || eli.leads()))
       .toBe(true);

@@ -13,7 +13,10 @@ const library = useLibrary();
 async function two(browser: Browser, example: string): Promise<[Page, Page]> {
   const ana = await library.openPage(await browser.newContext(), library.exampleUrl(example));
   await ana.waitForURL(/#./);
-  return [ana, await library.openPage(await browser.newContext(), ana.url())];
+  const bo = await library.openPage(await browser.newContext(), ana.url());
+  // The page has loaded before its space is open, and it handles no input until then.
+  await expect(bo.getByRole('status')).not.toBeEmpty();
+  return [ana, bo];
 }
 
 test('of two users who claim the same item at once, one gets it, and both see who @rest', async ({
@@ -69,8 +72,8 @@ test('a to-do list, an editor and a drawing: what one does, the other sees @rest
       await expect(bo.getByRole('textbox').last()).toHaveText('Written by two.');
       await expect(bo.getByRole('status')).toHaveText('With Ana');
       await expect(bo.locator('.cm-peer-caret')).toContainText('Ana');
-      await bo.getByRole('textbox').last().click();
-      await bo.keyboard.press('ControlOrMeta+Home');
+      // Without a keymap, CodeMirror ignores a key that moves the caret to the start within 200 ms of focus.
+      await bo.locator('.cm-line').click({ position: { x: 2, y: 10 } });
       await bo.keyboard.type('Well! ');
       await expect(ana.getByRole('textbox').last()).toHaveText('Well! Written by two.');
       // Once for each run that she typed without a pause.

@@ -26,7 +26,7 @@ const colours = EditorView.baseTheme({
 /**
  * Binds a CodeMirror 6 view to a shared text. The view shows `text`, whatever it began with, and undo reverts
  * only our own edits. `presence`: carets are shared. Without it nobody sees ours, and we see none. One view
- * per text. /
+ * per text.
  *
  * @group Start here
  * @example

@@ -1,7 +1,7 @@
 /** Servers that are measured, each in a process of its own on a free port of this machine. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { connect, createServer, type AddressInfo } from 'node:net';
+import { connect } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
 import { ROOT } from './report.ts';
 
@@ -13,15 +13,6 @@ export interface RunningServer {
   /** It ended by itself, as one does that an error has brought down. */
   hasEnded(): boolean;
   close(): Promise<void>;
-}
-
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  await once(server, 'close');
-  return port;
 }
 
 /**

@@ -20,7 +20,8 @@ import {
   type Row,
   type Target,
 } from '../report.ts';
-import { freePort, startServer } from '../server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import { startServer } from '../server.ts';
 import { readTrace } from '../text/traces.ts';
 import { Peerloom } from '../typing/peerloom.ts';
 import { serveBare } from './bare.ts';

@@ -23,7 +23,8 @@ import { MemoryStore } from '../../src/storage/memory-store.ts';
 import { nobleCrypto } from '../../src/base/crypto.ts';
 import { editorFinder, launchBrowser, until } from '../browser.ts';
 import { rowOf, type Row } from '../report.ts';
-import { freePort, patienceMs, startServer } from '../server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import { patienceMs, startServer } from '../server.ts';
 import { prose } from '../typing/prose.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 

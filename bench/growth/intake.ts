@@ -16,7 +16,8 @@ import type { SpaceSession } from '../../src/app/session/space-session.ts';
 import { SeededRandom } from '../../src/base/random.ts';
 import { launchBrowser, until } from '../browser.ts';
 import { rowOf, type Row } from '../report.ts';
-import { freePort, patienceMs, startServer } from '../server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import { patienceMs, startServer } from '../server.ts';
 import { keystrokes, prose } from '../typing/prose.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 

@@ -10,7 +10,8 @@ import type { SpaceSession } from '../../src/app/session/space-session.ts';
 import type { ValuesSession } from '../../src/app/session/document-session.ts';
 import { editorFinder, launchBrowser, until } from '../browser.ts';
 import { rowOf, type Row } from '../report.ts';
-import { freePort, patienceMs, startServer, type RunningServer } from '../server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import { patienceMs, startServer, type RunningServer } from '../server.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 
 export interface SheetSizes {

@@ -17,7 +17,8 @@ import { linkTo } from '../../src/recording/link.ts';
 import { buildApp } from '../bundle.ts';
 import { launchBrowser, until } from '../browser.ts';
 import { conclude, quantile, rowOf, warnWhenBusy, wholeOption, type Target, type Row } from '../report.ts';
-import { freePort, startServer } from '../server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import { startServer } from '../server.ts';
 import { errorMessage } from '../../src/base/errors.ts';
 
 const { values } = parseArgs({

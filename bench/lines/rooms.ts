@@ -12,7 +12,8 @@ import { build } from 'vite';
 import type { TextChange } from '../../src/crdt/text/messages.ts';
 import { fill } from '../age/fill.ts';
 import { ROOT } from '../report.ts';
-import { freePort, startServer } from '../server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import { startServer } from '../server.ts';
 import { Device } from './device.ts';
 import { Line, type LineSpeed } from './line.ts';
 

@@ -25,7 +25,8 @@ import {
   type Row,
   type Target,
 } from '../report.ts';
-import { freePort, startServer } from '../server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import { startServer } from '../server.ts';
 import { measureFailures } from './failures.ts';
 import { timeGuests } from './guests.ts';
 import { compareStores } from './stores.ts';

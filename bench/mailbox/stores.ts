@@ -16,7 +16,8 @@ import { aesGcm } from '../../src/space/web/aes-gcm.ts';
 import { requestOf } from '../../src/space/web/mailbox-http.ts';
 import { nobleCurves } from '../../src/sync/access/noble-curves.ts';
 import { Samples, targetOf, type Row, type Target } from '../report.ts';
-import { freePort, startServer } from '../server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import { startServer } from '../server.ts';
 import { timeGuests } from './guests.ts';
 
 const mailboxes = 10_000;

@@ -14,7 +14,7 @@ import { errorMessage } from '../../src/base/errors.ts';
 import { allowedForms } from '../../vite.config.ts';
 import { launchBrowser } from '../browser.ts';
 import { conclude, limitOf, ROOT, rowOf, wholeOption, type Row, type Target } from '../report.ts';
-import { freePort } from '../server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 
 const kinds: Record<StoryKind, { subject: string; stories: number; percentMax: number }> = {
   meetings: { subject: 'offline meetings', stories: 400, percentMax: 1 },

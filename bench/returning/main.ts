@@ -12,7 +12,8 @@ import { relayPlatform } from '../../src/net/node-webrtc/relay-platform.ts';
 import { firstAllowance } from '../../src/net/webrtc/tunnel/tunnel.ts';
 import { Member } from '../mesh/member.ts';
 import { conclude, limitOf, Samples, wholeOption } from '../report.ts';
-import { freePort, startServer } from '../server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import { startServer } from '../server.ts';
 
 const { values } = parseArgs({
   options: {

@@ -2,7 +2,8 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import { buildApp } from '../bundle.ts';
-import { freePort, startServer } from '../server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import { startServer } from '../server.ts';
 import type { Contestant, Space } from './contestant.ts';
 
 /** What main.ts puts on the page for tests. */

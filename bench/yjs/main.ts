@@ -20,7 +20,7 @@ import {
   type Row,
   type Target,
 } from '../report.ts';
-import { freePort } from '../server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 
 const { values } = parseArgs({
   options: {

@@ -9,7 +9,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathOf } from '../../scripts/programs.mjs';
 import { reportPageError } from '../support/page-errors.ts';
-import { freePort, listens } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import { listens } from '../support/server.ts';
 import { expect } from '../support/test.ts';
 import '../support/writer.ts';
 

@@ -10,7 +10,7 @@ import { Cables, whyNoCables } from '../network/cables.ts';
 import { packedProject } from '../library/packed-project.ts';
 import { Proxy } from './proxies.ts';
 import { press, toSettings } from '../access/recovery-screens.ts';
-import { freePort } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 import { expect, needs, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 

@@ -9,7 +9,8 @@ import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathOf } from '../../scripts/programs.mjs';
-import { freePort, listens } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import { listens } from '../support/server.ts';
 
 export interface Certificate {
   readonly cert: string;

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { WebSocket } from 'ws';
 import { signalingPath } from '../../src/net/signaling.ts';
 import { selfSigned } from './self-signed.ts';
-import { freePort } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 

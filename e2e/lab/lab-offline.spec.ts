@@ -7,7 +7,7 @@ import { extname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Page } from '@playwright/test';
 import { releasedPath } from '../released/unpack.ts';
-import { freePort } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 import { expect, test as base } from '../support/test.ts';
 
 const contentTypes: Readonly<Record<string, string>> = {

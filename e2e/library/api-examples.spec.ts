@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { build, preview, transformWithOxc } from 'vite';
 import manifest from '../../package.json' with { type: 'json' };
 import { packedProject } from './packed-project.ts';
-import { freePort } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 import { expect, test } from '../support/test.ts';
 
 const PACKAGES = [

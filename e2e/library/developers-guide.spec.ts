@@ -12,7 +12,7 @@ import type { Page } from '@playwright/test';
 import { killTree } from '../../scripts/kill-tree.mjs';
 import { installPackage } from '../../scripts/package/install.ts';
 import { ROOT } from '../../scripts/run.mjs';
-import { freePort } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 import { expect, test } from '../support/test.ts';
 
 /** A reader's terminals and editor, in a new folder. */

@@ -9,7 +9,7 @@ import { createServer } from 'vite';
 import { killTree } from '../../scripts/kill-tree.mjs';
 import { FRAMEWORKS } from '../../scripts/programs.mjs';
 import { packedProject } from './packed-project.ts';
-import { freePort } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 import { expect, needs, test } from '../support/test.ts';
 
 const runFile = promisify(execFile);

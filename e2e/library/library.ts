@@ -8,7 +8,8 @@ import type { BrowserContext, Page } from '@playwright/test';
 import { bundleLibraries } from '../../scripts/build-package.mjs';
 import { copyOrBuild } from '../../scripts/test/libraries.mjs';
 import type { Space } from '../../src/space/space.ts';
-import { freePort, type AppServer } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import type { AppServer } from '../support/server.ts';
 import { expect, test } from '../support/test.ts';
 
 interface Library {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { build, createServer, preview } from 'vite';
 import { packedProject } from './packed-project.ts';
-import { freePort } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 import { expect, test } from '../support/test.ts';
 
 let project: Awaited<ReturnType<typeof packedProject>>;

@@ -8,7 +8,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathOf } from '../../scripts/programs.mjs';
-import { freePort } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 
 const manual = readFileSync(new URL('../../docs/hosting.md', import.meta.url), 'utf8');
 /** The addresses that the manual tells hosts to deny, each `FIRST-LAST` or a single one. */

@@ -6,7 +6,8 @@ import { WebSocket } from 'ws';
 import { decodeLinkFragment, spaceKeysOf } from '../../src/base/space-keys.ts';
 import { decodeServerMessage, encodeClientMessage } from '../../src/net/signaling.ts';
 import { nobleCrypto } from '../../src/base/crypto.ts';
-import { freePort, type AppServer } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import type { AppServer } from '../support/server.ts';
 import { expect, test } from '../support/test.ts';
 import { allEqual, Writer } from '../support/writer.ts';
 

@@ -2,7 +2,8 @@
 import { decodeLinkFragment, spaceKeysOf } from '../../src/base/space-keys.ts';
 import { rankServers } from '../../src/net/webrtc/server-ranks.ts';
 import { nobleCrypto } from '../../src/base/crypto.ts';
-import { freePort, type AppServer } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
+import type { AppServer } from '../support/server.ts';
 import { expect, test, type StartServer } from '../support/test.ts';
 import { allEqual, Writer } from '../support/writer.ts';
 
@@ -11,12 +12,11 @@ async function serversOf(
   startServer: StartServer,
   count: number,
 ): Promise<[AppServer, AppServer, ...AppServer[]]> {
-  const ports = new Set<number>();
-  while (ports.size < count) ports.add(await freePort());
-  const hosts = [...ports].map(port => `localhost:${String(port)}`);
+  const ports = await Promise.all(Array.from({ length: count }, freePort));
+  const hosts = ports.map(port => `localhost:${String(port)}`);
   const origins = hosts.flatMap(host => ['--origin', `http://${host}`]);
   const running: AppServer[] = [];
-  for (const [at, port] of [...ports].entries()) {
+  for (const [at, port] of ports.entries()) {
     const also = hosts.flatMap((host, other) => (other === at ? [] : ['--also', `ws://${host}`]));
     running.push(await startServer([...origins, ...also], port));
   }

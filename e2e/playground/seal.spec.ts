@@ -1,7 +1,7 @@
 /** The playground reads and changes nothing of the person's own device, and leaves nothing behind. */
 import type { Page } from '@playwright/test';
 import { createSignalingServer } from '../../signaling-server/server.ts';
-import { freePort } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 import { releasedPath } from '../released/unpack.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';

@@ -2,7 +2,7 @@
 import { fill } from '../../bench/age/fill.ts';
 import { createSignalingServer } from '../../signaling-server/server.ts';
 import { releasedPath } from '../released/unpack.ts';
-import { freePort } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
 import { unfold } from '../access/access-screens.ts';

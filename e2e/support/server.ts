@@ -1,18 +1,9 @@
 /** The real server (global-setup.ts builds it), in a process of its own, on a free port. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
+import { connect } from 'node:net';
+import { freePort } from '../../scripts/test/free-port.ts';
 import { localMailboxesVariable } from '../../signaling-server/options.mjs';
-
-export async function freePort(): Promise<number> {
-  const probe = createServer().listen(0, '127.0.0.1');
-  await once(probe, 'listening');
-  const address = probe.address();
-  probe.close();
-  await once(probe, 'close');
-  if (address === null || typeof address === 'string') throw new Error('no port');
-  return address.port;
-}
 
 export function listens(port: number): Promise<boolean> {
   const socket = connect(port, '127.0.0.1');

@@ -4,7 +4,7 @@ import process from 'node:process';
 import { promisify } from 'node:util';
 import { build } from 'vite';
 import { createSignalingServer } from '../../signaling-server/server.ts';
-import { freePort } from '../support/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 import { allowPageError } from '../support/page-errors.ts';
 import { expect, test } from '../support/test.ts';
 import { checkHistory } from './checks.ts';

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PreviewServer } from 'vite';
-import { freePort } from '../../e2e/support/server.ts';
+import { freePort } from '../test/free-port.ts';
 import { expect, test } from '../../e2e/support/test.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { ROOT } from '../run.mjs';

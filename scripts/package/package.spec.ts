@@ -8,7 +8,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { narrowScreen, PlaygroundPage } from '../../e2e/playground/playground-page.ts';
-import { freePort } from '../../e2e/support/server.ts';
+import { freePort } from '../test/free-port.ts';
 import { expect, test } from '../../e2e/support/test.ts';
 import { Writer } from '../../e2e/support/writer.ts';
 

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
 import pg from 'pg';
-import { freePort } from '../../bench/server.ts';
+import { freePort } from '../../scripts/test/free-port.ts';
 import { pathOf } from '../../scripts/programs.mjs';
 
 /** PostgreSQL refuses to run as root. */

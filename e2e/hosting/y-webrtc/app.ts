@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, preview, type UserConfig } from 'vite';
-import { freePort } from '../../support/server.ts';
+import { freePort } from '../../../scripts/test/free-port.ts';
 
 declare global {
   var yWebrtcApp: {

@@ -6,8 +6,11 @@ import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
 
-/** These and their locks lie below the ports that systems hand out by themselves. */
-const firstPort = 12_000;
+/**
+ * These and their locks lie below the ports that systems hand out by themselves (from 32768), and above the
+ * fixed ones of released browser profiles (from 18190).
+ */
+const firstPort = 24_000;
 const portCount = 4000;
 
 /** Undefined if the port is in use. */

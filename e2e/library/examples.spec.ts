@@ -14,7 +14,7 @@ async function two(browser: Browser, example: string): Promise<[Page, Page]> {
   const ana = await library.openPage(await browser.newContext(), library.exampleUrl(example));
   await ana.waitForURL(/#./);
   const bo = await library.openPage(await browser.newContext(), ana.url());
-  // The page has loaded before its space is open, and it handles no input until then.
+  // An example handles input only once its space is open, which its status shows.
   await expect(bo.getByRole('status')).not.toBeEmpty();
   return [ana, bo];
 }

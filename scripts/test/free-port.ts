@@ -4,7 +4,8 @@
  */
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer, type Server } from 'node:net';
+import { createServer } from 'node:net';
+import { probeAddress } from '../../signaling-server/options.mjs';
 
 /**
  * These and their locks lie below the ports that systems hand out by themselves (from 32768), and above the
@@ -12,30 +13,30 @@ import { createServer, type Server } from 'node:net';
  */
 const firstPort = 24_000;
 const portCount = 4000;
+const host = '127.0.0.1';
 
-/** Undefined if the port is in use. */
-async function listenOn(port: number): Promise<Server | undefined> {
-  const server = createServer().listen(port, '127.0.0.1');
+/**
+ * Reserves `port` until our process ends, by listening on a second one. False if any process has reserved it.
+ */
+async function reserve(port: number): Promise<boolean> {
+  const lock = createServer()
+    .listen(port + portCount, host)
+    .unref();
   try {
-    await once(server, 'listening');
-    return server;
+    await once(lock, 'listening');
+    return true;
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return undefined;
+    if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return false;
     throw error;
   }
 }
 
-/** No other call, in any process, gets this port while our process lives: it listens on a second one as a lock. */
+/** No other call, in any process, gets this port while our process lives. */
 export async function freePort(): Promise<number> {
   const start = randomInt(portCount);
   for (let step = 0; step < portCount; step++) {
     const port = firstPort + ((start + step) % portCount);
-    const lock = await listenOn(port + portCount);
-    lock?.unref();
-    const probe = lock && (await listenOn(port));
-    if (probe === undefined) continue;
-    await once(probe.close(), 'close');
-    return port;
+    if ((await reserve(port)) && (await probeAddress({ port, host })) === undefined) return port;
   }
   throw new Error(`All ${String(portCount)} ports from ${String(firstPort)} are in use.`);
 }

@@ -100,9 +100,12 @@ test('in the Raft playground a visitor makes a three-way partition, changes the 
   const split = 'Partition S1, S2 from S3, S4 from S5, S6';
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText(split);
   await page.getByRole('link', { name: 'Projector' }).click();
+  await expect(page).toHaveURL(/wall/);
   await page.goBack();
   await expect(page.getByRole('link', { name: 'Projector' })).toBeVisible();
   await expect(page).not.toHaveURL(/wall/);
+  // A step is listed at once, and is in the address when it has run.
+  await expect(page.getByRole('main')).toHaveAttribute('aria-busy', 'false');
   await page.reload();
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText(split);
   await expect(page.getByRole('alert')).toHaveCount(0);

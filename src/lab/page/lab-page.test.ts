@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { page, userEvent, type Locator } from 'vitest/browser';
 import '../../ui/fonts.css';
 import '../../ui/tokens.css';
@@ -6,6 +6,7 @@ import { accessibilityFaults, faultsInTheme } from '../../app/testing/axe.ts';
 import { focused } from '../../app/testing/focus.ts';
 import { screenForEach } from '../../app/testing/screen.ts';
 import type { Experiment } from '../../recording/experiment.ts';
+import { openLink } from '../../recording/link.ts';
 import type { Story } from '../story.ts';
 import './lab-page.ts';
 import { experiment, recording } from './recording.testing.ts';
@@ -337,4 +338,24 @@ test('the projector keeps the visitor’s run, and has its timeline and tools', 
     .toEqual(['part', 'book', 'book', 'heal', 'kill']);
   await userEvent.click(page.getByRole('link', { name: 'Leave' }));
   await expect.element(button('Undo')).toBeEnabled();
+});
+
+test('Back leaves the projector before a timer can write its address again, and keeps the steps in the address', async () => {
+  const lab = await open();
+  const address = location.href;
+  onTestFinished(() => history.replaceState(null, '', address));
+  lab.locate = fragment => history.replaceState(history.state, '', `#${fragment}`);
+  await userEvent.click(page.getByRole('link', { name: 'Projector' }));
+  await userEvent.click(device('Eli'));
+  await userEvent.click(page.getByRole('button', { name: /^Break it/ }));
+  await userEvent.click(page.getByRole('menuitem', { name: 'Crash' }));
+  await expect.poll(() => location.hash).toMatch(/^#\/wall\/link\//);
+
+  const wentBack = new Promise<[boolean, string]>(resolve =>
+    addEventListener('popstate', () => resolve([lab.isOnWall, location.hash]), { once: true }),
+  );
+  history.back();
+  const [isOnWall, hash] = await wentBack;
+  expect(isOnWall).toBe(false);
+  expect(openLink(hash.slice(1))).toMatchObject({ experiment: { steps: played.at(-1)?.steps } });
 });

@@ -145,7 +145,15 @@ export class LabPage extends LitElement {
     this.plays.open(stage);
     this.#enter(stage);
   }
+  /** Follows Back or Forward. Between the page and the projector view they keep the stage. */
   async #return(stage: Stage, isBack: boolean): Promise<void> {
+    this.isOnWall = location.hash.startsWith('#/wall');
+    // The entry's address lacks what was done since it was left.
+    this.#located = undefined;
+    if (stage === this.#stage) {
+      this.#changed();
+      return;
+    }
     this.#enter(stage);
     await this.updateComplete;
     if (isBack) await this.compare?.open();

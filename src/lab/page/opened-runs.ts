@@ -54,7 +54,7 @@ export class OpenedRuns implements ReactiveController {
     const to = (state as Entry | null)?.play ?? 0;
     const stage = this.#stages[to];
     // Another address brings a stage of its own.
-    if (!this.isCurrent || stage === undefined || to === this.#at) return;
+    if (!this.isCurrent || stage === undefined) return;
     const isBack = to < this.#at;
     this.#at = to;
     this.#show(stage, isBack);

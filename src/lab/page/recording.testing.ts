@@ -153,5 +153,5 @@ export const recording: Recording = {
       shownBy: [{ device: 2, atMs: 11_060 }],
     },
   ],
-  hash: 'model',
+  hash: '0123456789abcdef',
 };

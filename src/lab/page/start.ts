@@ -102,10 +102,13 @@ export async function start(
     if (page.bug === (bug ?? 'all')) page.show(recording, recording.beginsMs);
   };
   const showLesson = async (): Promise<void> => {
+    const mine = visit;
     await import('./lab-teach.ts');
     const lesson = document.createElement('lab-teach');
     lesson.stories = await Promise.all(catalogue.map(entry => entry.load()));
+    if (mine !== visit) return;
     root.replaceChildren(lesson);
+    document.title = 'A lesson · Peerloom Lab';
   };
   const show = async (asked?: Promise<Response>): Promise<void> => {
     visit++;
@@ -115,7 +118,6 @@ export async function start(
     page.isOnWall = 'isOnWall' in address && address.isOnWall;
     if (address.type === 'lesson') {
       await showLesson();
-      document.title = 'A lesson · Peerloom Lab';
       return;
     }
     if (address.type === 'run') {
@@ -142,10 +144,9 @@ export async function start(
     console.error(error);
     page.notice = `This could not be shown: ${errorMessage(error)}.${advice}`;
   };
-  addEventListener('hashchange', () => {
+  // Not `hashchange`, which is queued: before it, a timer or a finished run could overwrite the new address.
+  addEventListener('popstate', () => {
     if (!page.isConnected || !page.plays.isCurrent) void show().catch(failed);
-    // Back and Forward between the page and the projector view keep the run.
-    else page.isOnWall = location.hash.startsWith('#/wall');
   });
   await show(picture).catch(failed);
   cacheForOffline();

@@ -243,3 +243,21 @@ test('the first picture comes from its recording, without running the experiment
   await page.goto(`${server.url}/lab`);
   await expect(onMap(page, 'Ana')).toBeVisible();
 });
+
+test('Back while another page of the Lab loads stays on the experiment @rest', async ({ page, server }) => {
+  const released = Promise.withResolvers<void>();
+  await page.route(/lab-run-/, route => released.promise.then(() => route.continue()));
+  await page.goto(`${server.url}/lab#/sets`);
+  const title = page.getByRole('heading', { level: 1 });
+  await expect(title).toContainText('OR-Set');
+  await page.getByRole('button', { name: 'Experiments' }).click();
+  await page.getByRole('link', { name: 'Your own node' }).click();
+  await expect(page).toHaveURL(/#\/run$/);
+  await page.goBack();
+  await expect(page).toHaveURL(/#\/sets$/);
+
+  released.resolve();
+  await page.waitForFunction(() => customElements.get('lab-run') !== undefined);
+  await expect(title).toContainText('OR-Set');
+  await expect(page).toHaveURL(/#\/sets$/);
+});

@@ -42,6 +42,10 @@ export class OpenedRuns implements ReactiveController {
     const entry: Entry = { series: this.#series, play: this.#at };
     history.pushState(entry, '');
   }
+  /** Another address is loading. Back to one of these entries has to read its address, which cancels that load. */
+  end(): void {
+    this.#series = 0;
+  }
   /** Whether the current entry of the history is one of these, so that its address need not be read. */
   get isCurrent(): boolean {
     return (history.state as Entry | null)?.series === this.#series;

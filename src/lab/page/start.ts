@@ -48,7 +48,7 @@ export async function start(
   page.linkOf = moment => new URL(`#${linkTo(moment)}`, location.href).href;
   page.locate = fragment => {
     // Another address may be loading.
-    if (!page.isConnected || !page.plays.isCurrent) return;
+    if (!page.plays.isCurrent) return;
     if (location.hash !== `#${fragment}`) history.replaceState(history.state, '', `#${fragment}`);
   };
   root.append(page);
@@ -93,13 +93,14 @@ export async function start(
     return story;
   };
   const showBugs = async (name: string | undefined): Promise<void> => {
+    const mine = visit;
     const bug = bugOf(name);
     page.bug = bug ?? 'all';
     if (name !== undefined && bug === undefined)
       page.notice = 'There is no bug of this name. Here are those that can be planted.';
     const rules = bug === undefined ? ground.rules : { ...ground.rules, plant: bug.name };
     const recording = await worlds.play({ ...ground, rules });
-    if (page.bug === (bug ?? 'all')) page.show(recording, recording.beginsMs);
+    if (mine === visit) page.show(recording, recording.beginsMs);
   };
   const showLesson = async (): Promise<void> => {
     const mine = visit;
@@ -111,7 +112,8 @@ export async function start(
     document.title = 'A lesson · Peerloom Lab';
   };
   const show = async (asked?: Promise<Response>): Promise<void> => {
-    visit++;
+    const mine = ++visit;
+    page.plays.end();
     page.notice = '';
     page.bug = undefined;
     const address = addressIn(location.hash);
@@ -121,7 +123,6 @@ export async function start(
       return;
     }
     if (address.type === 'run') {
-      const mine = visit;
       await import('./lab-run.ts');
       if (mine !== visit) return;
       root.replaceChildren(document.createElement('lab-run'));
@@ -136,6 +137,7 @@ export async function start(
         : address.type === 'link'
           ? await showLink(address.fragment)
           : undefined;
+    if (mine !== visit) return;
     document.title = story === undefined ? 'Peerloom Lab' : `${story.title} · Peerloom Lab`;
   };
   let advice = '';
@@ -146,7 +148,7 @@ export async function start(
   };
   // Not `hashchange`, which is queued: before it, a timer or a finished run could overwrite the new address.
   addEventListener('popstate', () => {
-    if (!page.isConnected || !page.plays.isCurrent) void show().catch(failed);
+    if (!page.plays.isCurrent) void show().catch(failed);
   });
   await show(picture).catch(failed);
   cacheForOffline();

@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import type { Browser } from '@playwright/test';
 import { startLeashedPeer } from '../../headless/leashed.testing.ts';
 import { findChromium, launchArgs } from '../../scripts/chromium.mjs';
-import { PlaygroundPage } from '../playground/playground-page.ts';
+import { narrowScreen, PlaygroundPage } from '../playground/playground-page.ts';
 import { chromium } from '../support/browsers.ts';
 import { Proxy, type Certificate, type ProxyOptions } from './proxies.ts';
 import { selfSigned } from './self-signed.ts';
@@ -123,7 +123,8 @@ test('the app works under a path behind nginx, as in the example @rest', async (
   const { url } = await before('nginx', server);
   const { link } = await firstTest(`${url}/loom/`);
   expect(link.split('#')[0]).toBe(`${url}/loom/s`);
-  const playground = await PlaygroundPage.open(await device(), `${url}/loom/`);
+  const narrow = await browser.newContext({ ...narrowScreen, serviceWorkers: 'block' });
+  const playground = await PlaygroundPage.open(narrow, `${url}/loom/`);
   await expect(playground.editor('Cleo')).toContainText('Tent');
   expect(server.warned).toBe('');
 });

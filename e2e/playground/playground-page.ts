@@ -25,8 +25,9 @@ export class PlaygroundPage {
     await playground.ready();
     return playground;
   }
+  /** Up to five apps start on one thread, so it gets an action's time, as `Writer.ready` does. */
   async ready(): Promise<void> {
-    await expect(this.events).toContainText('ready after');
+    await this.events.getByText('ready after').waitFor({ state: 'attached' });
   }
 
   async press(name: string | RegExp): Promise<void> {

@@ -245,7 +245,7 @@ test('the first picture comes from its recording, without running the experiment
 });
 
 test('Back while another page of the Lab loads stays on the experiment @rest', async ({ page, server }) => {
-  const released = Promise.withResolvers<void>();
+  const released = Promise.withResolvers<undefined>();
   await page.route(/lab-run-/, route => released.promise.then(() => route.continue()));
   await page.goto(`${server.url}/lab#/sets`);
   const title = page.getByRole('heading', { level: 1 });
@@ -256,7 +256,7 @@ test('Back while another page of the Lab loads stays on the experiment @rest', a
   await page.goBack();
   await expect(page).toHaveURL(/#\/sets$/);
 
-  released.resolve();
+  released.resolve(undefined);
   await page.waitForFunction(() => customElements.get('lab-run') !== undefined);
   await expect(title).toContainText('OR-Set');
   await expect(page).toHaveURL(/#\/sets$/);

@@ -25,9 +25,8 @@ export class PlaygroundPage {
     await playground.ready();
     return playground;
   }
-  /** Up to five apps start on one thread, so it gets an action's time, as `Writer.ready` does. */
   async ready(): Promise<void> {
-    await this.events.getByText('ready after').waitFor({ state: 'attached' });
+    await expect(this.events).toContainText('ready after');
   }
 
   async press(name: string | RegExp): Promise<void> {

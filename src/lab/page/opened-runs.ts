@@ -15,6 +15,7 @@ export class OpenedRuns implements ReactiveController {
   readonly #show: (stage: Stage, isBack: boolean) => void;
   #stages: readonly Stage[] = [];
   #at = 0;
+  /** 0 while no run is current. No entry has that number. */
   #series = 0;
 
   constructor(host: ReactiveControllerHost, show: (stage: Stage, isBack: boolean) => void) {

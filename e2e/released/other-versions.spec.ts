@@ -7,7 +7,7 @@ import { serveRelease } from './upgrade.ts';
 
 const test = base.extend<{ host: Awaited<ReturnType<typeof serveRelease>> }>({
   host: async ({}, use, info) => {
-    const host = await serveRelease('92b35a42', info.outputPath('mailboxes'));
+    const host = await serveRelease('e5719082', info.outputPath('mailboxes'));
     await use(host);
     await host.close();
   },
@@ -16,7 +16,7 @@ const test = base.extend<{ host: Awaited<ReturnType<typeof serveRelease>> }>({
 /** Without it, a reload would get the released app from its offline copy. */
 const withoutOfflineCopy = { serviceWorkers: 'block' } as const;
 
-test('[NET104] a tab of 1.5.0 is refused and named, types, reloads, and its words arrive @rest', async ({
+test('[NET104] a tab of 2.0.0 is refused and named, types, reloads, and its words arrive @rest', async ({
   browser,
   host,
 }) => {
@@ -39,7 +39,7 @@ test('[NET104] a tab of 1.5.0 is refused and named, types, reloads, and its word
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 
-test('[AGREE39] a tab says that a tab of 1.5.0 has its browser’s vote, and decides once that is reloaded @rest', async ({
+test('[AGREE39] a tab says that a tab of 2.0.0 has its browser’s vote, and decides once that is reloaded @rest', async ({
   browser,
   host,
 }) => {
@@ -72,7 +72,7 @@ test('a tab and a guest whom a newer server refuses say that they must update, a
   await expect(pia.getByText('Grill')).toBeVisible();
   for (const page of [ana.page, pia])
     await page.route('**/mailbox?*', route =>
-      route.fulfill({ status: 503, headers: { 'peerloom-protocol': '3' } }),
+      route.fulfill({ status: 503, headers: { 'peerloom-protocol': '4' } }),
     );
   await ask(pia, 'Pia', 'Grill');
   await expect(pia.getByText('This needs a newer version of Peerloom.')).toBeVisible();

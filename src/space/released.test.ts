@@ -129,9 +129,9 @@ test('c55d35de: an encrypted backup of a compressed history is imported', { tags
   expectLongHistory(await open('guest', { link, signaling: [], store: false }));
 });
 
-/** Options for a space that uses a copy of the mailboxes of c55d35de. */
-async function withMailboxes() {
-  await cp(releasedPath('c55d35de', 'mailboxes'), folderOf('mailboxes'), { recursive: true });
+/** Options for a space that uses a copy of the mailboxes of a release. */
+async function withMailboxes(commit = 'c55d35de') {
+  await cp(releasedPath(commit, 'mailboxes'), folderOf('mailboxes'), { recursive: true });
   const server = await createSignalingServer({
     distDir: '/nowhere',
     host: '127.0.0.1',
@@ -260,5 +260,20 @@ test.each(['library', 'library-packed'])(
     }));
     expect((await store.saga('trip', steps).result('ana-saturday'))?.status).toBe('completed');
     expect([...keys]).toEqual(['pay /1', 'mail /2']);
+  },
+);
+
+test(
+  'e5719082: a long history opens from its packs, and a joiner gets it from the mailbox',
+  { tags: 'rest' },
+  async () => {
+    const link = releasedFragment('e5719082', 'edit');
+    const logbookOf = async (space: Space) =>
+      (await openWorkspace(space)).open('page', 'Logbook').text.toString();
+    await cp(releasedPath('e5719082', 'member'), folderOf('bo'), { recursive: true });
+    const logbook = await logbookOf(await open('bo', { link, signaling: [], store: false }));
+    expect(logbook.match(/^Day \d+:/gm)).toHaveLength(30);
+    const joiner = await open('joiner', { link, ...(await withMailboxes('e5719082')) });
+    await expect.poll(() => logbookOf(joiner), soon).toBe(logbook);
   },
 );

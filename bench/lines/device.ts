@@ -52,6 +52,13 @@ export class Device {
     return new Device(await context.newPage());
   }
 
+  /** Another tab of this profile, at the same address. */
+  async openTab(): Promise<Device> {
+    const tab = new Device(await this.page.context().newPage());
+    await tab.page.goto(this.page.url(), { waitUntil: 'commit' });
+    return tab;
+  }
+
   /** Follows the invitation from another site, and types `word` once the editor has `length` characters. */
   async follow(url: string, length: number, word: string): typeof probe.arrival {
     await this.page.addInitScript(args => probe.expect(...args), [length, word] as const);
@@ -86,12 +93,15 @@ export class Device {
     return this.page.evaluate(() => probe.keyDelaysMs.splice(0));
   }
   /** Resolves once the app loads without the server. */
-  async cacheApp(): Promise<void> {
-    await this.until(`navigator.serviceWorker.ready.then(({ active }) => new Promise(resolve => {
+  async cacheApp(withinMs?: number): Promise<void> {
+    await this.until(
+      `navigator.serviceWorker.ready.then(({ active }) => new Promise(resolve => {
       const { port1, port2 } = new MessageChannel();
       port1.onmessage = ({ data }) => resolve(data);
       active.postMessage({ type: 'fill' }, [port2]);
-    }))`);
+    }))`,
+      withinMs,
+    );
   }
   /** Resolves once the expression is true in the page. */
   async until(expression: string, withinMs = 60_000): Promise<void> {

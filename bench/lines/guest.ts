@@ -89,7 +89,7 @@ export class Guest {
     line.reconnect();
     const backMs = Date.now();
     await this.device.setOnline(true);
-    return (await this.#exchangeWords()) - backMs;
+    return (await this.exchangeWords()) - backMs;
   }
 
   /** The page's process stops, and wakes at another address without any event. */
@@ -104,7 +104,7 @@ export class Guest {
     line.reconnect();
     const backMs = Date.now();
     for (const { id } of renderers) process.kill(id, 'SIGCONT');
-    return (await this.#exchangeWords()) - backMs;
+    return (await this.exchangeWords()) - backMs;
   }
 
   /** Opens the space again on another line. Returns how soon after the navigation edits flow. */
@@ -117,7 +117,7 @@ export class Guest {
     const beganMs = Date.now();
     await page.goto(url, { waitUntil: 'commit' });
     await this.device.whenShown('w');
-    return (await this.#exchangeWords()) - beganMs;
+    return (await this.exchangeWords()) - beganMs;
   }
 
   /** Both type for this long. Returns how often the member has lost the link; a direct one may replace a relayed one. */
@@ -129,7 +129,7 @@ export class Guest {
     }`);
     const endMs = Date.now() + forMs;
     while (Date.now() < endMs) {
-      await this.#exchangeWords();
+      await this.exchangeWords();
       await wait(5000);
     }
     return (await page.evaluate<string[]>('dropReasons')).length;
@@ -142,7 +142,7 @@ export class Guest {
   }
 
   /** Both type. Returns the time of day at which each had the other's word. */
-  async #exchangeWords(): Promise<number> {
+  async exchangeWords(): Promise<number> {
     const pass = async (from: Device, to: Device): Promise<number> => {
       const word = newWord();
       await from.type(word);

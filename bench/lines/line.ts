@@ -65,6 +65,8 @@ export class Line {
   readonly #udpProxies = new Map<number, Promise<UdpSocket>>();
   /** Identifies the device's present address; undefined while it has none. */
   #address: symbol | undefined = Symbol();
+  /** While it has no address, new connections hang instead of being refused. */
+  #isSilent = false;
 
   constructor(speed: LineSpeed) {
     this.#speed = { ...speed };
@@ -74,6 +76,10 @@ export class Line {
   /** Also closes the TCP connections, so that none is reused without paying for its setup. */
   setRoundTripMs(ms: number): void {
     this.#speed.roundTripMs = ms;
+    this.reset();
+  }
+  /** Ends all TCP connections, and both ends learn that. What they had under way is lost. */
+  reset(): void {
     for (const socket of this.#sockets.splice(0)) socket.destroy();
   }
 
@@ -82,9 +88,14 @@ export class Line {
     return this.#toward.near.bytes;
   }
 
-  /** Whatever is open stays silent for good, and neither end is notified. */
-  disconnect(): void {
+  get uploadedBytes(): number {
+    return this.#toward.far.bytes;
+  }
+
+  /** Whatever is open stays silent for good, and neither end is notified. With `isSilent`, so does what is opened later. */
+  disconnect({ isSilent = false } = {}): void {
     this.#address = undefined;
+    this.#isSilent = isSilent;
   }
   /** With a new address. */
   reconnect(): void {
@@ -94,7 +105,7 @@ export class Line {
 
   close(): void {
     this.disconnect();
-    for (const socket of this.#sockets.splice(0)) socket.destroy();
+    this.reset();
     for (const close of this.#closers.splice(0)) close();
   }
 
@@ -103,9 +114,9 @@ export class Line {
     const server = createServer({ noDelay: true, allowHalfOpen: true }, near => {
       const isUp = this.#whileAddressLasts();
       this.#own(near);
-      if (!isUp()) near.destroy();
+      if (!isUp() && !this.#isSilent) near.destroy();
       setTimeout(() => {
-        if (!isUp()) return;
+        if (!isUp() || near.destroyed) return;
         const far = this.#own(connect({ port, host, noDelay: true, allowHalfOpen: true }));
         this.#pipe(near, far, this.#toward.far, isUp);
         this.#pipe(far, near, this.#toward.near, isUp);
@@ -167,7 +178,7 @@ export class Line {
       for (const segment of waiting.splice(0, window - inFlight)) {
         inFlight++;
         direction.carry(segment.length + headerBytes.tcp, () => {
-          if (!isUp()) return;
+          if (!isUp() || to.destroyed) return;
           if (segment.length === 0) to.end();
           else to.write(segment);
           setTimeout(acknowledged, this.#speed.roundTripMs / 2);

@@ -34,13 +34,20 @@ export interface Setting {
   readonly atEnd: (close: () => unknown) => void;
 }
 
-async function serve({ checkout, atEnd, speed, browser }: Setting) {
+/** A server with mailboxes. Returns its port. */
+export async function startHost({ checkout, atEnd }: Pick<Setting, 'checkout' | 'atEnd'>): Promise<number> {
   const port = await freePort();
   const folder = mkdtempSync(join(tmpdir(), 'peerloom-lines-'));
   atEnd(() => rmSync(folder, { recursive: true }));
   const main = join(checkout, 'signaling-server', 'main.ts');
   const server = await startServer([main, '--host', '127.0.0.1', '--mailboxes', folder], port);
   atEnd(() => server.close());
+  return port;
+}
+
+async function serve(setting: Setting) {
+  const { atEnd, speed, browser } = setting;
+  const port = await startHost(setting);
   const line = new Line(speed);
   atEnd(() => line.close());
   const member = await Device.open(browser, line, 'far');

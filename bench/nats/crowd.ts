@@ -12,7 +12,7 @@ import { WebSocket } from 'ws';
 import { backoffMs, jitteredMs } from '../../src/base/backoff.ts';
 import { joinOf } from '../../src/net/join.ts';
 import { encodeClientMessage, type ServerMessage } from '../../src/net/signaling.ts';
-import { reconnectBackoff } from '../../src/net/webrtc/signaling-client.ts';
+import { reconnectBackoff } from '../../src/net/webrtc/socket-dialer.ts';
 
 const socketsPerAddress = 128;
 const dialsPerTurn = 50;

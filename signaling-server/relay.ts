@@ -6,6 +6,7 @@
  */
 import type { RawData, WebSocket } from 'ws';
 import { assertNever } from '../src/base/assert.ts';
+import { fromBase64Url, toBase64Url } from '../src/base/bytes.ts';
 import { retryAfterMsMax } from '../src/base/limits.ts';
 import { TokenBucket } from '../src/base/token-buckets.ts';
 import {
@@ -21,6 +22,7 @@ import type { FrameBuckets } from './limits/frame-buckets.ts';
 import { iceRenewMs, type IceServers } from './ice-servers.ts';
 import type { ServerLimits } from './limits/limits.mjs';
 import type { Member, Rooms, Occupant } from './rooms.ts';
+import type { MailboxHost } from './server.ts';
 import { obeyTopicMessage } from './y-webrtc/client.ts';
 import { decodeTopicMessage } from './y-webrtc/messages.ts';
 import type { Topics } from './y-webrtc/topics.ts';
@@ -32,6 +34,8 @@ import type { Topics } from './y-webrtc/topics.ts';
 export const faultsMax = 5;
 /** A socket counts as gone after this many unanswered pings in a row. */
 const missedPingsMax = 2;
+/** Requests to the mailboxes that may wait on one socket. A device asks once for each new link at most. */
+const mailboxRequestsMax = 16;
 /** What the shortest message costs in a bucket: to parse it and pass it on is not free. */
 const messageBytesMin = 1024;
 
@@ -62,7 +66,7 @@ export interface MailboxWatchers {
 /** What all sockets share. */
 export interface RelaySettings {
   /** Undefined without mailboxes. */
-  readonly watchers?: MailboxWatchers | undefined;
+  readonly mailboxes?: Pick<MailboxHost, 'watchers' | 'answerSocket'> | undefined;
   readonly rooms: Rooms;
   /** Undefined if y-webrtc's protocol is switched off. */
   readonly topics: Topics | undefined;
@@ -85,6 +89,8 @@ export interface Caller {
   readonly host: string | undefined;
   /** It came by a path where only y-webrtc's protocol is spoken. */
   readonly topicsOnly: boolean;
+  /** False if the server's mailboxes are not for this caller. */
+  readonly mayAskMailboxes: boolean;
 }
 
 export class RelaySocket implements Member {
@@ -99,6 +105,9 @@ export class RelaySocket implements Member {
   #usesTopics: boolean;
   #faults = 0;
   #missedPings = 0;
+  /** Settles when all requests to the mailboxes have been answered, in order. */
+  #mailboxAnswers: Promise<void> = Promise.resolve();
+  #mailboxRequests = 0;
 
   constructor(socket: WebSocket, caller: Caller, settings: RelaySettings) {
     this.#socket = socket;
@@ -201,7 +210,7 @@ export class RelaySocket implements Member {
       this.#obey(decoded.value, bytes.length);
       return;
     }
-    if (this.#settings.watchers?.receive(this, bytes.toString('utf8')) === true) {
+    if (this.#settings.mailboxes?.watchers.receive(this, bytes.toString('utf8')) === true) {
       clearTimeout(this.#joinTimer);
       return;
     }
@@ -270,12 +279,31 @@ export class RelaySocket implements Member {
       case 'frame':
         this.#relayFrame(message.to, message.body, bytes);
         return;
+      case 'mailbox':
+        if (this.#occupant === undefined) this.#fault('not-joined');
+        else this.#askMailboxes(message.body);
+        return;
       case 'ping':
         this.send({ type: 'pong' });
         return;
       default:
         assertNever(message);
     }
+  }
+
+  #askMailboxes(body: string): void {
+    // To skip one would give its place in the order to the next answer.
+    if (++this.#mailboxRequests > mailboxRequestsMax) {
+      this.refuse('too-fast');
+      return;
+    }
+    const mailboxes = this.#caller.mayAskMailboxes ? this.#settings.mailboxes : undefined;
+    const request = fromBase64Url(body) ?? new Uint8Array();
+    this.#mailboxAnswers = this.#mailboxAnswers.then(async () => {
+      const answer = await mailboxes?.answerSocket(request, this.address);
+      this.#mailboxRequests--;
+      this.send({ type: 'mailbox', body: answer === undefined ? '' : toBase64Url(answer) });
+    });
   }
 
   /** A refused frame is no fault of its sender, who cannot know what others take from a bucket. */
@@ -324,7 +352,7 @@ export class RelaySocket implements Member {
   #left(): void {
     clearTimeout(this.#joinTimer);
     this.#settings.topics?.leave(this);
-    this.#settings.watchers?.leave(this);
+    this.#settings.mailboxes?.watchers.leave(this);
     const occupant = this.#occupant;
     this.#occupant = undefined;
     if (occupant !== undefined) this.#settings.rooms.leave(occupant);

@@ -133,8 +133,12 @@ export interface MailboxHost {
   /** What all processes have in common through the store. */
   readonly shared?: (StoreMarkers & StoreSettings) | undefined;
   readonly watchers: MailboxWatchers;
+  /** By default, everybody may use it. */
+  isOfferedTo?(request: IncomingMessage): boolean;
   /** Never rejects. */
   serve(request: IncomingMessage, response: ServerResponse, address: string): Promise<void>;
+  /** Answers the body of a request on a signaling socket. Never rejects. */
+  answerSocket(body: Uint8Array, address: string): Promise<Uint8Array>;
   /** Never rejects. */
   health(): Promise<MailboxHealth>;
   close(): Promise<void>;
@@ -264,14 +268,15 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
   };
   /** Pages ask to find out, so a server without this offer says so without an error. */
   const onOffer = (
-    offer: Pick<MailboxHost, 'serve'> | undefined,
+    offer: Pick<MailboxHost, 'isOfferedTo' | 'serve'> | undefined,
     request: IncomingMessage,
     response: ServerResponse,
     address: string,
   ): void => {
     const isWelcome = admission.isWelcome(request.headers.origin, request.headers.host);
     response.setHeader('access-control-allow-origin', '*').setHeader('cache-control', 'no-store');
-    if (offer !== undefined && isWelcome) void offer.serve(request, response, address);
+    if (offer !== undefined && isWelcome && offer.isOfferedTo?.(request) !== false)
+      void offer.serve(request, response, address);
     else response.writeHead(204).end();
   };
   const timeouts = {
@@ -334,7 +339,7 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     ...parts,
     admission,
     ice,
-    watchers: mailboxes?.watchers,
+    mailboxes,
     wallMs: () => Date.now(),
   };
   cluster?.open(shared, log);
@@ -351,7 +356,8 @@ export async function createSignalingServer(options: SignalingServerOptions): Pr
     }
     webSockets.handleUpgrade(request, socket, head, webSocket => {
       plain.upgraded(request.socket);
-      relays.add(webSocket, { address, host: request.headers.host, topicsOnly });
+      const mayAskMailboxes = mailboxes?.isOfferedTo?.(request) !== false;
+      relays.add(webSocket, { address, host: request.headers.host, topicsOnly, mayAskMailboxes });
     });
   };
   http.on('upgrade', (request, socket, head) => {

@@ -172,7 +172,7 @@ test('the app works as static files under a path, with the server and its mailbo
   const { ana, bo, link } = await firstTest(
     `${url}/a/b/`,
     undefined,
-    `${address.replace('ws', 'http')}/mailbox?protocol=2`,
+    `${address.replace('ws', 'http')}/mailbox?protocol=3`,
   );
   expect(link.split('#')[0]).toBe(`${url}/a/b/?via=${address}/signal`);
   await ana.page.getByRole('button', { name: 'Share' }).click();

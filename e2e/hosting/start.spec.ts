@@ -64,7 +64,7 @@ test('npm start serves app and signaling on PORT, prints the addresses and ends 
     expect(started.said).toContain('npm start -- --lan');
     expect(started.said).toMatch(/Mailboxes for this computer only .* --no-mailboxes/);
     const statusOf = async (headers = {}) =>
-      (await fetch(`${url}/mailbox?protocol=2`, { method: 'POST', headers })).status;
+      (await fetch(`${url}/mailbox?protocol=3`, { method: 'POST', headers })).status;
     // 400: the mailboxes have read the empty request. 204: there are none.
     expect([await statusOf(), await statusOf({ 'x-forwarded-for': '192.0.2.7' })]).toEqual([400, 204]);
     const ana = await Writer.open(context, url);

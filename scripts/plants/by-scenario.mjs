@@ -1,6 +1,7 @@
 /** The bugs that a scenario must find. */
 import { commitPlants } from './commit.mjs';
 import { filePlants } from './files.mjs';
+import { linePlants } from './lines.mjs';
 import { multiPaxosPlants } from './multi-paxos.mjs';
 import { packPlants } from './packs.mjs';
 import { pbftPlants } from './pbft.mjs';
@@ -36,6 +37,7 @@ const ofOwnWorlds = {
   ...commitPlants,
   ...schedulerPlants,
   files: filePlants,
+  lines: linePlants,
   locks: lockPlants,
   takeovers: takeoverPlants,
   mailbox: mailboxPlants,

@@ -60,6 +60,8 @@ export const FEATURES = [
   ['lost devices', 'space/recovery', 'src/space/recovery/lost-device.test.ts [LOCK'],
   ['recovery codes', 'space/recovery', 'src/space/recovery/recovery.test.ts [LOCK31] five key rotations later'],
   ['erasing history', 'space/erasure', 'src/space/erasure/erasure.test.ts [ERASE3]'],
+  ['transfers that resume', 'net', 'src/net/resumption.test.ts'],
+  ['mailbox transfers that resume', 'services/mailbox', 'src/sim/mailbox/transfers.test.ts'],
   ['mailboxes', 'space/mailbox', 'src/space/services/mailbox.test.ts'],
   ['the app’s mailbox', 'app/mailbox', 'e2e/joining/first-text.spec.ts'],
   ['what guests and organisers read', 'app/guests', 'src/app/guests/sentences.test.ts'],

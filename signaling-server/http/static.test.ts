@@ -60,6 +60,18 @@ describe('static files', () => {
     expect(await etagOf('one', 1000)).not.toBe(await etagOf('two', 1000));
   });
 
+  test.each(['gzip', 'identity'])('a download resumes, unless the file has changed (%s)', async encoding => {
+    const server = await started();
+    const get = (headers = {}) =>
+      ask(server, '/assets/main-abc123.js', { headers: { 'accept-encoding': encoding, ...headers } });
+    const { body, headers } = await get();
+    const rest = await get({ range: 'bytes=20-', 'if-range': headers.etag });
+    expect(rest).toMatchObject({ status: 206, body: body.subarray(20) });
+    expect(rest.headers['content-range']).toBe(`bytes 20-${body.length - 1}/${body.length}`);
+    for (const other of [{ range: 'bytes=20-', 'if-range': '"old"' }, { range: 'bytes=9-3' }, { range: 'x' }])
+      expect(await get(other)).toMatchObject({ status: 200, body });
+  });
+
   test('--old-assets serves the scripts of an earlier build, and nothing else of it', async () => {
     const old = mkdtempSync(join(folder, 'old-'));
     mkdirSync(join(old, 'assets'));

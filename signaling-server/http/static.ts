@@ -185,8 +185,16 @@ export class StaticFiles {
       return;
     }
     const body = gzipped ? await (content.gzipped ??= compress(content.bytes, { level: 9 })) : content.bytes;
-    response.writeHead(200, { ...headers, 'content-length': body.length });
-    response.end(request.method === 'HEAD' ? undefined : body);
+    const range = rangeOf(request, etag, body.length);
+    const sent = range ? body.subarray(range.first, range.last + 1) : body;
+    if (range)
+      headers['content-range'] = `bytes ${String(range.first)}-${String(range.last)}/${String(body.length)}`;
+    response.writeHead(range ? 206 : 200, {
+      ...headers,
+      'accept-ranges': 'bytes',
+      'content-length': sent.length,
+    });
+    response.end(request.method === 'HEAD' ? undefined : sent);
   }
 
   async #read(path: string, depth = 0): Promise<Content> {
@@ -227,6 +235,20 @@ function wantsPage(request: IncomingMessage, segments: readonly string[]): boole
   if (segments[0] === 'assets' || (segments.at(-1) ?? '').includes('.')) return false;
   const { accept, 'sec-fetch-mode': mode } = request.headers;
   return mode === 'navigate' || (accept ?? '').includes('text/html');
+}
+
+/**
+ * What a browser asks for to resume a download that its cache has the beginning of. Other ranges are ignored, as
+ * RFC 9110, 14.2 allows.
+ */
+function rangeOf(
+  { headers }: IncomingMessage,
+  etag: string,
+  length: number,
+): { first: number; last: number } | undefined {
+  const [, from, to] = /^bytes=(\d+)-(\d*)$/.exec(headers.range ?? '') ?? [];
+  const [first, last] = [Number(from), Math.min(to ? Number(to) : Infinity, length - 1)];
+  return first <= last && (headers['if-range'] ?? etag) === etag ? { first, last } : undefined;
 }
 
 function acceptsGzip(header: string | string[] | undefined): boolean {

@@ -308,7 +308,14 @@ describe('what it tells', () => {
     const server = await harness.started({
       trustedHops: 1,
       limits: { drainMs: 60_000, drainNoticeMs: 200 },
-      openMailboxes: () => Promise.resolve({ watchers: new Watchers(), serve, health, close: () => held }),
+      openMailboxes: () =>
+        Promise.resolve({
+          watchers: new Watchers(),
+          serve,
+          answerSocket: () => Promise.resolve(new Uint8Array()),
+          health,
+          close: () => held,
+        }),
     });
     await ask(server, '/healthz');
     vi.useFakeTimers({ toFake: ['setTimeout'] });
@@ -316,7 +323,7 @@ describe('what it tells', () => {
     try {
       expect((await ask(server, '/healthz')).body.toString()).toContain('"draining":true');
       expect((await ask(server, '/readyz')).status).toBe(503);
-      const upload = ask(server, '/mailbox?protocol=2', { method: 'POST' });
+      const upload = ask(server, '/mailbox?protocol=3', { method: 'POST' });
       const peer = await harness.joined(server, alice);
       expect((await ask(server, '/none.js')).status).toBe(404);
       vi.advanceTimersByTime(200);

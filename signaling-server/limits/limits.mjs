@@ -144,6 +144,8 @@ const limits = {
   mailboxBytesPerSecond: 8 * 1024 * 1024,
   /** Requests and answers in memory at the same time. An address that holds half of it gets no more. */
   mailboxBufferedBytes: 64 * 1024 * 1024,
+  /** The pieces of unfinished uploads, in memory. An address may have a quarter; beyond that the oldest go. */
+  mailboxStagedBytes: 32 * 1024 * 1024,
   /**
    * A mailbox is deleted after this long without a visit. By default none is, since it may be a space's last copy:
    * one that is idle goes only when an upload needs its room.

@@ -30,11 +30,9 @@ export async function openLocalMailboxes(
     const mailboxes = await Mailboxes.open(folder, parts);
     return {
       watchers: mailboxes.watchers,
-      serve: async (request, response, address) => {
-        if (isLocal(request.socket.remoteAddress, request.headers, request.httpVersion))
-          await mailboxes.serve(request, response, address);
-        else response.writeHead(204).end();
-      },
+      isOfferedTo: ({ socket, headers, httpVersion }) => isLocal(socket.remoteAddress, headers, httpVersion),
+      serve: (request, response, address) => mailboxes.serve(request, response, address),
+      answerSocket: (body, address) => mailboxes.answerSocket(body, address),
       health: () => mailboxes.health(),
       close: () => mailboxes.close(),
     };

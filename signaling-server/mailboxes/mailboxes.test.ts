@@ -34,7 +34,7 @@ const host = async (limits: Partial<ServerLimits> = {}): Promise<number> =>
   (await harness.started({ limits, warn, openMailboxes: parts => Mailboxes.open(location, parts) })).port;
 const kB = (count: number): Buffer => randomBytes(1024 * count);
 const post = (port: number, body: Uint8Array<ArrayBuffer>, headers = {}) =>
-  fetch(`http://127.0.0.1:${String(port)}/mailbox?protocol=2`, { method: 'POST', body, headers });
+  fetch(`http://127.0.0.1:${String(port)}/mailbox?protocol=3`, { method: 'POST', body, headers });
 const main = ['signaling-server/main.ts', '--host', '127.0.0.1', '--no-stun'];
 
 describeStores(usePostgres(), newStore => {
@@ -300,7 +300,7 @@ describe('only in a folder', () => {
       wantsBytes: true,
       known: [],
     });
-    const head = `POST /mailbox?protocol=2 HTTP/1.1\r\nHost: localhost\r\nContent-Length: ${String(body.length)}\r\n\r\n`;
+    const head = `POST /mailbox?protocol=3 HTTP/1.1\r\nHost: localhost\r\nContent-Length: ${String(body.length)}\r\n\r\n`;
     const socket = connect(port, '127.0.0.1').pause();
     for (let count = 0; count < 40; count++) socket.write(Buffer.concat([Buffer.from(head), body]));
     await vi.waitFor(

@@ -5,7 +5,7 @@
 import { createPublicKey, verify } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as wait } from 'node:timers/promises';
-import { fromHex } from '../../src/base/bytes.ts';
+import { concatBytes, fromHex } from '../../src/base/bytes.ts';
 import {
   mailboxAccessBytesMax,
   mailboxKeptDays,
@@ -15,7 +15,7 @@ import {
 import { protocolVersion } from '../../src/base/protocol-version.ts';
 import { TokenBuckets } from '../../src/base/token-buckets.ts';
 import { isWeakKey } from '../../src/base/weak-keys.ts';
-import { admit, pageOf } from '../../src/services/mailbox/admission.ts';
+import { accessPageOf, admit, pageOf } from '../../src/services/mailbox/admission.ts';
 import { mailboxNameOf, mayPut } from '../../src/services/mailbox/keys.ts';
 import {
   decodeRequest,
@@ -25,6 +25,7 @@ import {
   partIdOf,
   requestBytesMax,
   signedPut,
+  type AccessFetch,
   type Answer,
   type Fetch,
   type Put,
@@ -44,9 +45,11 @@ import {
   type Choose,
   type Decide,
   type MailboxStore,
+  type StoredPart,
   type SweepRule,
 } from './store.ts';
 import { deltaOf, digestOf } from '../../src/services/mailbox/list-delta.ts';
+import { Staging } from './staging.ts';
 import { Watchers } from './watchers.ts';
 import type { MailboxHealth } from '../http/endpoints.ts';
 import { onceOver } from '../http/open-responses.ts';
@@ -103,6 +106,7 @@ export class Mailboxes implements MailboxHost {
   readonly #parts: MailboxParts;
   readonly #rate: TokenBuckets;
   readonly #log: Log;
+  readonly #staging: Staging;
   /** The probe under way. */
   #probing: { readonly sinceMs: number; readonly ended: Promise<void> } | undefined;
   /** The last probe that has ended. A failed request voids a probe that has passed. */
@@ -119,6 +123,7 @@ export class Mailboxes implements MailboxHost {
     this.#store = store;
     this.#parts = parts;
     this.#log = throttledLog(parts);
+    this.#staging = new Staging(parts.limits.mailboxStagedBytes, parts.nowMs);
     this.#wallMs = wallMs;
     this.#verify = isSigned;
     this.#rate = new TokenBuckets({ burst, perSecond }, addresses);
@@ -207,11 +212,7 @@ export class Mailboxes implements MailboxHost {
       spent += bytes;
       return undefined;
     };
-    const answer = await this.#receive(request, address, spend).catch((error: unknown) => {
-      if (this.#probed?.failure === undefined) this.#probed = undefined;
-      this.#storeFailed(error);
-      return this.#refuse('disk');
-    });
+    const answer = await this.#receive(request, address, spend).catch(this.#refuseForDisk);
     const body = encodeAnswer(answer);
     response.writeHead(answer.type === 'refused' ? statuses[answer.reason] : 200, {
       'content-type': 'application/octet-stream',
@@ -228,6 +229,25 @@ export class Mailboxes implements MailboxHost {
     await over;
     this.#buffer(address, -spent);
   }
+
+  /** A signaling socket may ask for access parts, and nothing else. Its own limits bound what waits for it. */
+  async answerSocket(body: Uint8Array, address: string): Promise<Uint8Array> {
+    const spend: Spend = bytes =>
+      this.#rate.take(address, bytes, this.#parts.nowMs()) > 0
+        ? this.#adviceOn(['mailboxBytesBurst', 'mailboxBytesPerSecond'])
+        : undefined;
+    const request = decodeRequest(body);
+    if (!request.ok || request.value.type !== 'access') return encodeAnswer(this.#refuse('malformed'));
+    const advice = spend(requestCostMin);
+    if (advice !== undefined) return encodeAnswer(this.#refuse('rate', advice));
+    return encodeAnswer(await this.answer(body, address, spend).catch(this.#refuseForDisk));
+  }
+
+  readonly #refuseForDisk = (error: unknown): Answer => {
+    if (this.#probed?.failure === undefined) this.#probed = undefined;
+    this.#storeFailed(error);
+    return this.#refuse('disk');
+  };
 
   #buffer(address: string, bytes: number): void {
     const own = (this.#bufferedBytesOf.get(address) ?? 0) + bytes;
@@ -280,6 +300,25 @@ export class Mailboxes implements MailboxHost {
     const { value } = request;
     const name = mailboxNameOf(hashing, value.token);
     if (value.type === 'fetch') return this.#fetch(name, value, spend);
+    if (value.type === 'access') return this.#fetchAccess(name, value, spend);
+    if (value.type === 'piece')
+      return {
+        type: 'staged',
+        length: this.#staging.add(name + value.id, value.offset, value.bytes, address),
+      };
+    if (value.staged === undefined) return this.#checkAndPut(name, value, address, spend);
+    const key = name + value.staged.id;
+    const before = this.#staging.get(key);
+    if (before.length < value.staged.offset) return { type: 'staged', length: before.length };
+    const bytes = concatBytes(before.subarray(0, value.staged.offset), value.bytes);
+    // Anybody with the token can send pieces. The uploader then begins again.
+    const isWhole = partIdOf(hashing, value.owner, bytes) === value.staged.id;
+    const answer = isWhole ? await this.#checkAndPut(name, { ...value, bytes }, address, spend) : undefined;
+    if (answer?.type !== 'refused') this.#staging.delete(key);
+    return answer ?? { type: 'staged', length: 0 };
+  }
+
+  async #checkAndPut(name: string, value: Put, address: string, spend: Spend): Promise<Answer> {
     const id = partIdOf(hashing, value.owner, value.bytes);
     if (!this.#verify(fromHex(value.owner), signedPut(value, id), value.signature))
       return this.#refuse('signature');
@@ -293,15 +332,30 @@ export class Mailboxes implements MailboxHost {
     return { type: 'stored' };
   }
 
-  async #fetch(name: string, fetch: Fetch, spend: Spend): Promise<Answer> {
+  /** The mailbox's parts, with the bytes of those that `pageIn` picks, or the refusal. */
+  async #read(
+    name: string,
+    pageIn: (listed: readonly StoredPart[]) => StoredPart[],
+    isVisit: boolean,
+    spend: Spend,
+  ) {
     let advice: string | undefined;
     const choose: Choose = listed => {
-      const page = pageOf(listed, fetch);
+      const page = pageIn(listed);
       advice = spend(page.reduce((sum, { size }) => sum + size, 0));
       return advice === undefined ? page : 'rate';
     };
-    const parts = await this.#store.read(name, choose, fetch.isVisit ? this.#wallMs() : undefined);
-    if (typeof parts === 'string') return this.#refuse(parts, advice);
+    const parts = await this.#store.read(name, choose, isVisit ? this.#wallMs() : undefined);
+    return typeof parts === 'string' ? this.#refuse(parts, advice) : parts;
+  }
+
+  async #fetch(name: string, fetch: Fetch, spend: Spend): Promise<Answer> {
+    const read = await this.#read(name, listed => pageOf(listed, fetch), fetch.isVisit, spend);
+    if ('type' in read) return read;
+    const resume = fetch.page?.resume;
+    const parts = read.map(part =>
+      part.id === resume?.id && part.bytes ? { ...part, bytes: part.bytes.subarray(resume.from) } : part,
+    );
     if (fetch.isPointer && parts.length > 0) await this.#store.markPointer(name);
     if (fetch.delta === undefined) return { type: 'parts', parts };
     const sent = parts.filter(({ bytes }) => bytes !== undefined);
@@ -310,6 +364,13 @@ export class Mailboxes implements MailboxHost {
       parts: deltaOf(parts, fetch.delta.anchors, sent),
       digest: digestOf(hashing, parts),
     };
+  }
+
+  async #fetchAccess(name: string, fetch: AccessFetch, spend: Spend): Promise<Answer> {
+    const parts = await this.#read(name, listed => accessPageOf(listed, fetch).page, false, spend);
+    if ('type' in parts) return parts;
+    const { wanted, page } = accessPageOf(parts, fetch);
+    return { type: 'parts', parts: wanted.slice(0, page.length + 1) };
   }
 
   /** Resolves with a refusal, if any. */
@@ -365,6 +426,7 @@ export class Mailboxes implements MailboxHost {
 
   /** Deletes what has expired, and counts the rest, with what other processes have stored. */
   sweep(): Promise<void> {
+    this.#staging.expire();
     return this.#store.sweep(this.#sweepRule, error => {
       this.#parts.metrics.add('failures', 'mailboxes');
       this.#log(

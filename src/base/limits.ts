@@ -414,6 +414,11 @@ export const accessRecordsMax = 1024;
 export const asideBatchesMax = 131_072;
 export const asideBytesMax = 64 * 1024 * 1024;
 
+/**
+ * About where a pack, a mailbox part, a piece of a checkpoint and a message of batches end. Each is of use only when it
+ * is whole, and a line of 320 kbit/s carries this in two seconds.
+ */
+export const transferBytesTarget = 60 * 1024;
 /** Batches in one pack. All of them may have to wait for an earlier pack: see `waitingBatchesMax`. */
 export const packBatchesMax = 2048;
 /** Hash chains in one pack. Each costs a signature check, and twenty bytes of the pack's key. */

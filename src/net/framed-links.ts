@@ -1,6 +1,6 @@
 /**
  * Messages over links that carry frames: splitting, the conditioner on the way out and in, and
- * reassembling. The WebRTC mesh and the simulator's network both run this very code; each brings
+ * reassembling, also across links (resumption.ts). The WebRTC mesh and the simulator's network both run this very code; each brings
  * its own channels below.
  *
  *     send ─► encodeFrames ─► conditioner, out ─► carrier … channel …
@@ -13,6 +13,7 @@ import type { Counters } from '../base/trace.ts';
 import { Conditioner } from './conditioner.ts';
 import { encodeFrames } from './frames.ts';
 import { Reassembler } from './reassembler.ts';
+import { kindOf, Offers, Prefixes } from './resumption.ts';
 import type { Lane, LinkId, SendResult } from './transport.ts';
 
 export interface FrameCarrier {
@@ -22,8 +23,8 @@ export interface FrameCarrier {
   readonly carry: (linkId: LinkId, lane: Lane, frames: readonly Uint8Array[]) => boolean;
   /** A whole message has come in. It may be a view into a frame. */
   readonly message: (linkId: LinkId, lane: Lane, bytes: Uint8Array) => void;
-  /** Parts of a long message are coming in. Called at most every `partsEveryMs`. */
-  readonly part?: (linkId: LinkId) => void;
+  /** Parts of a long message are coming in. Called at most every `partsEveryMs`. `kind`: its first byte. */
+  readonly part?: (linkId: LinkId, kind: number) => void;
   /** Counts frames that were malformed, or that lost their message. */
   readonly refusals: Counters;
 }
@@ -42,6 +43,7 @@ export interface Traffic {
 
 interface Framing {
   readonly reassemblers: Readonly<Record<Lane, Reassembler>>;
+  readonly offers: Offers;
   nextMessageId: number;
   /** When we last reported parts. */
   partToldMs: number;
@@ -53,6 +55,7 @@ export class FramedLinks {
   readonly conditioner: Conditioner;
   readonly #carrier: FrameCarrier;
   readonly #links = new Map<LinkId, Framing>();
+  readonly #prefixes = new Prefixes();
 
   /** `seed`: for the conditioner's draws. */
   constructor(seed: number | string, carrier: FrameCarrier) {
@@ -60,14 +63,13 @@ export class FramedLinks {
     this.#carrier = carrier;
   }
 
-  /**
-   * A connection under this name begins, and perhaps replaces an earlier one. Unfinished messages
-   * of that one are forgotten.
-   */
+  /** A connection under this name begins, and perhaps replaces an earlier one. */
   opened(linkId: LinkId): void {
-    const reassemblers = { data: new Reassembler(), control: new Reassembler() };
+    this.#keepUnfinished(linkId);
+    const data = new Reassembler((prefix, nowMs) => this.#prefixes.add(prefix, nowMs));
     this.#links.set(linkId, {
-      reassemblers,
+      reassemblers: { data, control: new Reassembler() },
+      offers: new Offers(),
       nextMessageId: 0,
       partToldMs: -Infinity,
       inBytes: 0,
@@ -76,13 +78,22 @@ export class FramedLinks {
   }
 
   closed(linkId: LinkId): void {
+    this.#keepUnfinished(linkId);
     this.#links.delete(linkId);
     this.conditioner.linkDown(linkId);
+  }
+  #keepUnfinished(linkId: LinkId): void {
+    this.#links.get(linkId)?.reassemblers.data.expire(Infinity);
   }
 
   send(linkId: LinkId, lane: Lane, bytes: Uint8Array, nowMs: number): SendResult {
     const link = this.#links.get(linkId);
     if (link === undefined) return { ok: false, reason: 'closed' };
+    if (lane === 'control') return this.#send(linkId, link, lane, bytes, nowMs);
+    for (const offer of link.offers.due(this.#prefixes)) this.#send(linkId, link, lane, offer, nowMs);
+    return this.#send(linkId, link, lane, link.offers.shorten(bytes), nowMs);
+  }
+  #send(linkId: LinkId, link: Framing, lane: Lane, bytes: Uint8Array, nowMs: number): SendResult {
     const passing: Uint8Array[] = [];
     for (const frame of encodeFrames(bytes, link.nextMessageId++)) {
       if (this.conditioner.submit(linkId, 'out', lane, frame, nowMs) === 'pass') passing.push(frame);
@@ -123,6 +134,7 @@ export class FramedLinks {
 
   /** Gives up half messages whose next frame does not come. */
   expire(nowMs: number): void {
+    this.#prefixes.expire(nowMs);
     for (const { reassemblers } of this.#links.values()) {
       reassemblers.data.expire(nowMs);
       reassemblers.control.expire(nowMs);
@@ -147,10 +159,17 @@ export class FramedLinks {
     link.inBytes += frame.length;
     const result = link.reassemblers[lane].push(frame, nowMs);
     if (!result.ok) this.#carrier.refusals.add(`frame: ${result.reason}`);
-    else if (result.message !== undefined) this.#carrier.message(linkId, lane, result.message);
+    else if (result.message !== undefined) this.#deliver(linkId, link, lane, result.message);
     else if (nowMs - link.partToldMs >= partsEveryMs) {
       link.partToldMs = nowMs;
-      this.#carrier.part?.(linkId);
+      this.#carrier.part?.(linkId, kindOf(link.reassemblers[lane].latestBeginning ?? frame));
     }
+  }
+
+  #deliver(linkId: LinkId, { offers }: Framing, lane: Lane, arrived: Uint8Array): void {
+    if (offers.receive(arrived)) return;
+    const message = this.#prefixes.complete(arrived);
+    if (message === undefined) this.#carrier.refusals.add('frame: unknown-prefix');
+    else this.#carrier.message(linkId, lane, message);
   }
 }

@@ -33,6 +33,10 @@ function headerByte(flags: number): number {
   return (frameVersion << 4) | flags;
 }
 
+/** The first byte of the message, if `frame` has all of it. */
+export const kindOfSingle = (frame: Uint8Array): number | undefined =>
+  frame[0] === headerByte(SINGLE) ? frame[1] : undefined;
+
 /**
  * `message` as a single frame, which is the same for every link and counter; undefined if it needs
  * several frames.

@@ -74,8 +74,18 @@ interface Piece {
 export class Reassembler {
   /** Longest untouched first: a message that advances goes to the end. */
   readonly #open = new Map<number, Open>();
+  readonly #broken: ((prefix: Uint8Array, nowMs: number) => void) | undefined;
   #abandoned = 0;
 
+  /** `broken`: gets what has arrived of a message whose link has fallen silent or ended. */
+  constructor(broken?: (prefix: Uint8Array, nowMs: number) => void) {
+    this.#broken = broken;
+  }
+
+  /** The first payload of the message that has advanced last. */
+  get latestBeginning(): Uint8Array | undefined {
+    return [...this.#open.values()].at(-1)?.payloads[0];
+  }
   get openMessages(): number {
     return this.#open.size;
   }
@@ -125,6 +135,7 @@ export class Reassembler {
     for (const [messageId, open] of this.#open) {
       if (nowMs - open.touchedMs < reassemblyTimeoutMs) return;
       this.#abandon(messageId);
+      this.#broken?.(joined(open), open.touchedMs);
     }
   }
 

@@ -1,11 +1,14 @@
 /**
  * What waits for the data lane of one link. Frames leave in order, as fast as the other end receipts them
- * (flow-window.ts). A full queue refuses a message whole, and reports when it has room again.
+ * (flow-window.ts). Only a new edit goes ahead of what waits, which may be a minute of history (NET181). A full
+ * queue refuses a message whole, and reports when it has room again.
  *
  * It is pure: the caller passes the time in.
  */
 import { sendQueueBytesMax } from '../base/limits.ts';
+import { pushKind } from '../base/protocol-version.ts';
 import { FlowWindow } from './flow-window.ts';
+import { kindOfSingle } from './frames.ts';
 import { decodeReceipt } from './receipts.ts';
 
 export interface DataChannel {
@@ -20,6 +23,8 @@ export class SendQueue {
   readonly window = new FlowWindow();
   readonly #channel: DataChannel;
   #frames: Uint8Array[] = [];
+  /** How many of the first frames no edit may overtake. */
+  #urgentCount = 0;
   #bytes = 0;
   #refused = false;
 
@@ -34,7 +39,9 @@ export class SendQueue {
       this.#refused = true;
       return false;
     }
-    this.#frames.push(...frames);
+    const isEdit = frames.every(frame => kindOfSingle(frame) === pushKind);
+    this.#frames.splice(isEdit ? this.#urgentCount : Infinity, 0, ...frames);
+    if (isEdit) this.#urgentCount += frames.length;
     this.#bytes += bytes;
     this.pump(nowMs);
     return true;
@@ -59,6 +66,7 @@ export class SendQueue {
       sent++;
     }
     this.#frames.splice(0, sent);
+    this.#urgentCount = Math.max(0, this.#urgentCount - sent);
     if (this.#frames.length === 0) this.window.leftRoom();
     this.#notifyDrained();
   }
@@ -66,6 +74,7 @@ export class SendQueue {
   /** What waits here goes on in another queue, which is empty, behind `first`. */
   moveTo(other: SendQueue, first: readonly Uint8Array[], nowMs: number): void {
     other.#frames = [...first, ...this.#frames];
+    other.#urgentCount = first.length + this.#urgentCount;
     other.#bytes = first.reduce((sum, frame) => sum + frame.length, this.#bytes);
     other.#refused = this.#refused;
     this.close();
@@ -75,7 +84,7 @@ export class SendQueue {
   /** What waits here is lost. What the channel has already taken will go. */
   discard(): void {
     this.#frames = [];
-    this.#bytes = 0;
+    this.#bytes = this.#urgentCount = 0;
     this.#notifyDrained();
   }
 

@@ -37,6 +37,8 @@ export type ClientMessage =
   | { readonly type: 'signal'; readonly to: string; readonly body: string }
   /** Like `signal`, but a piece of a relayed link, which has buckets of its own. */
   | { readonly type: 'frame'; readonly to: string; readonly body: string }
+  /** A request for a mailbox's access parts (docs/protocols/mailbox.md), in base64url. */
+  | { readonly type: 'mailbox'; readonly body: string }
   /** Asks for `pong`: a page cannot send WebSocket pings itself. */
   | { readonly type: 'ping' };
 
@@ -56,6 +58,8 @@ export type ServerMessage =
   /** The frame was passed on, but a bucket is nearly empty: send only what cannot wait. */
   | { readonly type: 'pause'; readonly forMs: number }
   | { readonly type: 'pong' }
+  /** Answers the oldest `mailbox` that has no answer yet. `body` is empty if the server has no mailboxes. */
+  | { readonly type: 'mailbox'; readonly body: string }
   /**
    * `retryAfterMs`: come back after this many milliseconds. Each peer gets another number, so they
    * do not all come at once.
@@ -115,6 +119,8 @@ export function decodeClientMessage(text: string): Decoded<ClientMessage> {
       if (!isBody(body)) return refuse('bad body');
       return accept({ type, to, body });
     }
+    case 'mailbox':
+      return readMailboxMessage(of);
     case 'ping':
       return hasOnly(of, ['type']) ? accept({ type }) : refuse('unknown field');
     default:
@@ -160,6 +166,8 @@ export function decodeServerMessage(text: string): Decoded<ServerMessage> {
       if (!hasOnly(of, ['type', 'forMs'])) return refuse('unknown field');
       return isPatience(forMs) ? accept({ type, forMs }) : refuse('bad forMs');
     }
+    case 'mailbox':
+      return readMailboxMessage(of);
     case 'pong':
       return hasOnly(of, ['type']) ? accept({ type }) : refuse('unknown field');
     case 'refused': {
@@ -178,6 +186,14 @@ export function decodeServerMessage(text: string): Decoded<ServerMessage> {
 }
 
 type Fields = Readonly<Record<string, unknown>>;
+
+/** An answer with the largest access part is a little longer than a signal. */
+function readMailboxMessage(of: Fields): Decoded<{ readonly type: 'mailbox'; readonly body: string }> {
+  const { body } = of;
+  if (!hasOnly(of, ['type', 'body'])) return refuse('unknown field');
+  const isValid = typeof body === 'string' && (body === '' || BASE64URL.test(body));
+  return isValid ? accept({ type: 'mailbox', body }) : refuse('bad body');
+}
 
 function parseFields(text: string): Decoded<Fields> {
   // In UTF-16 units. Every valid text is ASCII, so this bounds the bytes of what can be accepted.

@@ -113,7 +113,7 @@ export function transportSuite(name: string, open: () => Promise<TransportPair>)
       await until(() => right.messages('data').length === 1);
       for (const ear of [left, right]) {
         const ofLink = ear.heard
-          .filter(event => event.type !== 'signaling' && event.type !== 'met')
+          .filter(event => !['signaling', 'joining', 'met'].includes(event.type))
           .map(event => event.type);
         expect(ofLink.filter(type => type === 'link-up').length).toBe(1);
         expect(ofLink[0]).toBe('link-up');

@@ -3,7 +3,8 @@
  * network).
  *
  * A link is point to point. It has two lanes: `control` is unordered and may lose (heartbeats,
- * clocks, presence), `data` is ordered and reliable while the link lives (batches). A message on
+ * clocks, presence), `data` is reliable while the link lives (batches), and ordered, except that a
+ * short push may overtake other messages. A message on
  * either lane may be lost when a link is cut, so the layers above must not rely on arrival: sync
  * exchanges clocks again.
  */
@@ -32,9 +33,9 @@ export type TransportEvent =
   /**
    * Part of a long message came, so the peer is there although no message is complete. This repeats
    * while the message comes in. Control may have to wait for it, since not every implementation
-   * lets one channel pass another.
+   * lets one channel pass another. `kind`: the message's first byte.
    */
-  | { readonly type: 'alive'; readonly linkId: LinkId }
+  | { readonly type: 'alive'; readonly linkId: LinkId; readonly kind: number }
   /** The link takes another route from now on. Nothing of its data lane is lost or repeated. */
   | { readonly type: 'rerouted'; readonly linkId: LinkId }
   /** The link's queue had refused a message as `full`, and has room again. */
@@ -48,6 +49,8 @@ export type TransportEvent =
   | { readonly type: 'copy'; readonly session: LinkId; readonly isThere: boolean }
   /** This session speaks another protocol version, and is not dialled again. Without `peer`, it has gone. */
   | { readonly type: 'other-version'; readonly session: LinkId; readonly peer: OtherVersion | undefined }
+  /** A new socket to this server has sent `join`. Whatever was under way to it before may be lost. */
+  | { readonly type: 'joining'; readonly server: string }
   | { readonly type: 'signaling'; readonly state: SignalingState };
 
 export type SignalingState = 'connecting' | 'connected' | 'unreachable' | 'off';

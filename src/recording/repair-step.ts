@@ -15,6 +15,15 @@ const repairCodes = new Set(
   ].map(([code]) => code),
 );
 
+const answerCodes = new Set(
+  [encodeSyncMessage({ type: 'batches', batches: [] }), encodeSyncMessage({ type: 'end', more: false })].map(
+    ([code]) => code,
+  ),
+);
+
+/** Whether it answers a pull or a want. */
+export const isRepairAnswer = (bytes: Uint8Array): boolean => answerCodes.has(bytes[0]);
+
 /** Undefined for any other message, and for the further rounds of one pull. */
 export function repairStepOf(bytes: Uint8Array): RepairStep | undefined {
   if (!repairCodes.has(bytes[0])) return undefined;

@@ -59,7 +59,7 @@ export type Input =
   | { readonly type: 'message'; readonly linkId: LinkId; readonly lane: Lane; readonly bytes: Uint8Array }
   | { readonly type: 'rerouted'; readonly linkId: LinkId }
   /** Part of a long message has come on this link. */
-  | { readonly type: 'alive'; readonly linkId: LinkId }
+  | { readonly type: 'alive'; readonly linkId: LinkId; readonly kind: number }
   | { readonly type: 'signaling'; readonly state: SignalingState }
   /** As `TransportEvent` has it. */
   | { readonly type: 'met'; readonly session: LinkId; readonly isMet: boolean }

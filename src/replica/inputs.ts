@@ -75,7 +75,7 @@ export function handleInput(wiring: Wiring, view: ReplicaView, input: Input): vo
       peerNetwork?.exchange.message(input.linkId, input.bytes);
       break;
     case 'alive':
-      peerNetwork?.exchange.alive(input.linkId);
+      peerNetwork?.exchange.alive(input.linkId, input.kind);
       break;
     case 'signaling':
       connection.signaling = input.state;

@@ -237,6 +237,7 @@ export class Session {
       message: (linkId, lane, bytes) => {
         this.#events.event({ type: 'message', linkId, lane, bytes });
       },
+      part: (linkId, kind) => this.#events.event({ type: 'alive', linkId, kind }),
       refusals: this.refusals,
     });
   }

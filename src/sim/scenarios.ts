@@ -8,6 +8,7 @@ import { runGroup } from './consensus/run.ts';
 import { runVisits } from './consensus/visits.ts';
 import { runVoters } from './consensus/voters.ts';
 import { filesScenario } from './files/scenario.ts';
+import { linesScenario } from './lines/scenario.ts';
 import { caspaxosScenario } from './registers/run.ts';
 import { replicationScenarios } from './replication/scenarios.ts';
 import { fromSeeds, planned, shrinker, type Scenario } from './scenario.ts';
@@ -69,6 +70,7 @@ export const scenarios: readonly Scenario[] = [
   ...schedulerScenarios,
   ...replicationScenarios,
   filesScenario,
+  linesScenario,
   ...storeScenarios,
   ...sagaScenarios,
   choreographyScenario,

@@ -34,7 +34,7 @@ export class Network {
   readonly [Symbol.toStringTag] = 'Network';
   readonly #runtime: SpaceRuntime;
   readonly #cut = new Set<ReplicaId>();
-  /** Each member's last link. One that comes back has a new link, which must be cut again. */
+  /** Each member's last link. One that comes back has a new link. */
   readonly #links = new Map<ReplicaId, LinkId>();
   #isOnline = true;
 
@@ -42,10 +42,10 @@ export class Network {
   constructor(runtime: SpaceRuntime) {
     this.#runtime = runtime;
     const { mesh } = runtime.platform.network;
+    mesh.isCut = peer => this.#cut.has(peer);
     mesh.subscribe(event => {
-      if (event.type !== 'link-up' || event.replicaId === undefined) return;
-      this.#links.set(event.replicaId, event.linkId);
-      if (this.#cut.has(event.replicaId)) mesh.setLink(event.linkId, false);
+      if (event.type === 'link-up' && event.replicaId !== undefined)
+        this.#links.set(event.replicaId, event.linkId);
     });
   }
 

@@ -43,7 +43,10 @@ const messages: fc.Arbitrary<SyncMessage> = fc.oneof(
     ),
   }),
   fc.record({ type: fc.constant('request' as const), goesOn: fc.boolean(), clock: clocks }),
-  fc.record({ type: fc.constant('batches' as const), batches: fc.array(fc.uint8Array(), { maxLength: 5 }) }),
+  fc.record({
+    type: fc.constant('batches' as const),
+    batches: fc.array(fc.uint8Array({ minLength: 1 }), { maxLength: 5 }),
+  }),
   fc.record({ type: fc.constant('push' as const), batch: fc.uint8Array() }),
   fc.record({
     type: fc.constantFrom('have' as const, 'graft' as const),
@@ -81,7 +84,7 @@ describe('bytes', () => {
     [{ type: 'have', keys: [a, c] }, `0b02${a}${c}`],
     [{ type: 'graft', keys: [c] }, `0c01${c}`],
     [{ type: 'prune', author: 'ab'.repeat(16) as ReplicaId }, `0d${'ab'.repeat(16)}`],
-    [{ type: 'batches', batches: [Uint8Array.of(1, 2, 3), new Uint8Array()] }, '05020301020300'],
+    [{ type: 'batches', batches: [Uint8Array.of(1, 2, 3), Uint8Array.of(4)] }, '0503010203010400'],
     [{ type: 'end', more: true }, '0601'],
     [{ type: 'presence', update: Uint8Array.of(9, 9) }, '07020909'],
     [{ type: 'merkle', items: [{ type: 'keys', prefix: '0', keys: [] }] }, '080102010000'],
@@ -140,7 +143,7 @@ test.each([
   ['nothing', [], 'short'],
   ['a message of a later version', [0x7f, 1], 'unknown message'],
   ['unknown flags', [6, 2], 'unknown flags'],
-  ['more batches than there are bytes', [5, 0xff, 0xff, 0x3f], 'short'],
+  ['a batch that is longer than the message', [5, 0xff, 0xff, 0x3f], 'short'],
   ['presence beyond its bound', [7, 0x81, 0x10, ...new Uint8Array(presenceBytesMax + 1)], 'number too large'],
 ])('[SYNC9] %s is refused', (_, bytes, reason) => {
   expect(decodeSyncMessage(Uint8Array.from(bytes))).toEqual({ ok: false, reason });

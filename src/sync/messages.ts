@@ -18,6 +18,7 @@ import {
   presenceBytesMax,
   recentBatchesMax,
 } from '../base/limits.ts';
+import { pushKind } from '../base/protocol-version.ts';
 import { readClock, writeClock, type ReadonlyVectorClock } from '../clocks/vector-clock.ts';
 import { readNotice, writeNotice, type Notice } from './notice.ts';
 import {
@@ -124,7 +125,7 @@ const codes = {
   presence: 7,
   merkle: 8,
   want: 9,
-  push: 10,
+  push: pushKind,
   have: 11,
   graft: 12,
   prune: 13,
@@ -133,6 +134,9 @@ const codes = {
   lacking: 19,
   records: 20,
 } as const;
+
+/** By a message's first byte. */
+export const carriesBatches = (kind: number): boolean => kind === codes.batches || kind === codes.push;
 
 export function encodeSyncMessage(message: SyncMessage): Uint8Array<ArrayBuffer> {
   const writer = new Writer().byte(codes[message.type]);
@@ -164,8 +168,9 @@ export function encodeSyncMessage(message: SyncMessage): Uint8Array<ArrayBuffer>
       break;
     case 'batches':
     case 'records':
-      writer.varUint(message.batches.length);
-      for (const batch of message.batches) writer.varBytes(batch);
+      // An empty one ends them, so this begins like the push of its first batch, and can resume that (NET180).
+      for (const batch of message.batches) if (batch.length > 0) writer.varBytes(batch);
+      writer.byte(0);
       break;
     case 'end':
       writer.byte(Number(message.more));
@@ -201,7 +206,12 @@ export function decodeSyncMessage(bytes: Uint8Array): Decoded<SyncMessage> {
 }
 
 function readBatches(reader: Reader): Uint8Array[] {
-  return readSome(reader, messageBytesMax, () => reader.varBytes(messageBytesMax));
+  const batches: Uint8Array[] = [];
+  for (;;) {
+    const batch = reader.varBytes(messageBytesMax);
+    if (batch.length === 0) return batches;
+    batches.push(batch);
+  }
 }
 
 function readFlags(reader: Reader, highest: number): number {

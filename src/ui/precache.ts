@@ -41,6 +41,11 @@ export const worker = globalThis as unknown as {
   ): void;
 };
 
+/** A download is given up after this long without a byte, which doubles with each attempt that gets no further. */
+const silenceMs = 8000;
+const attemptsMax = 4;
+const retryMs = 500;
+
 /** Some hosts answer with the page for a file that they do not have. */
 const isFile = ({ url }: PrecachedFile, { ok, headers }: Response): boolean =>
   ok && (url.endsWith('.html') || headers.get('content-type')?.includes('text/html') !== true);
@@ -118,7 +123,7 @@ export class Precache {
 
   /**
    * Caches those of `files` that are missing, one at a time, so that the page's own requests never
-   * queue behind them. Rejects at the first that cannot be fetched, and at a page of another build.
+   * queue behind them. Rejects at the first that cannot be fetched in several attempts, and at a page of another build.
    * `rewrite` gives what is stored.
    */
   async add(
@@ -129,7 +134,7 @@ export class Precache {
     const cached = new Set((await cache.keys()).map(({ url }) => url));
     for (const file of files) {
       if (cached.has(this.#keyOf(file))) continue;
-      const answer = await this.#download(file, 'low');
+      const answer = await this.#downloadWhole(file);
       if (!isFile(file, answer))
         throw new Error(`${file.url} could not be fetched: ${String(answer.status)}`);
       if (await belongsToBuild(file, answer))
@@ -164,9 +169,35 @@ export class Precache {
     return this.#root + url + (revision === null ? '' : revisionParameter + revision);
   }
 
-  async #download(file: PrecachedFile, priority: RequestPriority): Promise<Response> {
+  /** The browser's own cache keeps what has arrived of a broken download, and asks the server for the rest. */
+  async #downloadWhole(file: PrecachedFile): Promise<Response> {
+    for (let mostBytes = 0, failures = 0; ;) {
+      const silence = new AbortController();
+      let [bytes, timer] = [0, setTimeout(() => silence.abort(), silenceMs * 2 ** failures)];
+      try {
+        const answer = await this.#download(file, 'low', silence.signal);
+        const reader = answer.clone().body?.getReader();
+        for (let read = await reader?.read(); read?.done === false; read = await reader?.read()) {
+          bytes += read.value.length;
+          clearTimeout(timer);
+          timer = setTimeout(() => silence.abort(), silenceMs * 2 ** failures);
+        }
+        return answer;
+      } catch (error) {
+        failures = bytes > mostBytes ? 0 : failures + 1;
+        mostBytes = Math.max(mostBytes, bytes);
+        if (failures === attemptsMax) throw error;
+        await new Promise(resolve => setTimeout(resolve, retryMs * failures));
+      } finally {
+        clearTimeout(timer);
+      }
+    }
+  }
+
+  async #download(file: PrecachedFile, priority: RequestPriority, signal?: AbortSignal): Promise<Response> {
     const answer = await fetch(this.#root + file.url, {
       priority,
+      signal: signal ?? null,
       cache: file.revision === null ? 'default' : 'reload',
     });
     // Such as a proxy's sign-in, which must not take the file's place in the cache.

@@ -4,9 +4,11 @@
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { TraceEvent } from '../../base/trace.ts';
-import { repairStepOf, type RepairStep } from '../../recording/repair-step.ts';
+import type { LinkId } from '../../net/transport.ts';
+import { isRepairAnswer, repairStepOf, type RepairStep } from '../../recording/repair-step.ts';
 import { nameOf } from '../../ui/names.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import type { Taped } from '../session/tape.ts';
 import { eventStrings as strings } from './event-strings.ts';
 import type { NetworkEvent, RaftRow } from './observation.ts';
 
@@ -32,6 +34,7 @@ export class EventLog {
   /** A member that has left keeps its name here. */
   readonly #labels = new Map<ReplicaId, string>();
   readonly #memberStates = new Map<ReplicaId, string>();
+  readonly #unanswered = new Map<LinkId, RepairStep>();
   #events: readonly NetworkEvent[] = [];
   /** By this page's monotonic clock. */
   #readUntilMs = -Infinity;
@@ -55,14 +58,28 @@ export class EventLog {
     const by = this.#labelOf(moment.self);
     for (const { atMs, event } of traced) if (atMs > sinceMs) add(atMs, this.#traced(by, moment.self, event));
     for (const entry of passed) {
-      if (entry.atMs <= sinceMs || !('bytes' in entry)) continue;
-      const step = repairStepOf(entry.bytes);
-      if (step === undefined) continue;
-      add(entry.atMs, toldOf(step, by, this.#labelOf(ends.get(entry.linkId)), entry.type === 'sent'));
+      if (entry.atMs <= sinceMs || entry.linkId === undefined) continue;
+      const { step, isOwn } = this.#repairIn(entry.linkId, entry) ?? {};
+      add(entry.atMs, step && toldOf(step, by, this.#labelOf(ends.get(entry.linkId)), isOwn === true));
     }
     for (const told of this.#raft(by, moment)) found.push({ atMs: nowMs, type: 'raft', ...told });
     if (found.length > 0) this.#events = withoutRepeats([...this.#events, ...found]).slice(-eventsMax);
     return this.#events;
+  }
+
+  /** A cut may have dropped our own step, so it counts once it is answered. A walk shows in the peer's steps. */
+  #repairIn(
+    linkId: LinkId,
+    entry: Taped,
+  ): { readonly step: RepairStep; readonly isOwn: boolean } | undefined {
+    const unanswered = this.#unanswered.get(linkId);
+    const isAnswer = entry.type === 'heard' && isRepairAnswer(entry.bytes);
+    if (isAnswer || entry.type === 'down') this.#unanswered.delete(linkId);
+    if (isAnswer) return unanswered && { step: unanswered, isOwn: true };
+    const step = 'bytes' in entry ? repairStepOf(entry.bytes) : undefined;
+    if (entry.type !== 'sent') return step && { step, isOwn: false };
+    if (step !== undefined && step.type !== 'walk') this.#unanswered.set(linkId, step);
+    return undefined;
   }
 
   #labelOf(id: ReplicaId | undefined): string {

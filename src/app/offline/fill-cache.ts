@@ -5,7 +5,7 @@ const pauseMs = 2000;
 /** … but someone who never pauses needs the offline copy too. */
 const waitMaxMs = 30_000;
 /** Also covers a worker that the browser ends halfway, which never answers. */
-const retryMs = 60_000;
+const retryMs = 15_000;
 
 function idle(): Promise<void> {
   const listening = new AbortController();

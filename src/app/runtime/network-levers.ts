@@ -145,10 +145,12 @@ export class NetworkLevers implements NetworkSession {
     for (const peer of clocks.keys()) {
       const linkId = replica.linkOf(peer);
       const route = linkId === undefined ? undefined : this.#mesh.routeOf(linkId);
-      if (linkId === undefined || route === undefined) continue;
+      const traffic = linkId === undefined ? undefined : this.#mesh.traffic(linkId);
+      // A link across a cut proves itself like any other, and then delivers nothing.
+      if (route === undefined || traffic === undefined || traffic.inBytes === 0) continue;
       links.set(peer, {
         ...(route === 'direct' ? {} : { relayed: route }),
-        ...(this.#mesh.traffic(linkId) ?? { inBytes: 0, outBytes: 0 }),
+        ...traffic,
         delayMs: this.#delays.get(peer) ?? 0,
       });
     }

@@ -142,8 +142,9 @@ async function openRuntime(gathered: Gathered): Promise<SpaceRuntime> {
     const adapter = await adapters.mailbox(spaceId);
     return {
       ...adapter,
-      request: async (server, request, signal) =>
-        (await gathered.earlyMailbox?.answer(server, request)) ?? adapter.request(server, request, signal),
+      request: async (server, request, signal, silenceMs) =>
+        (await gathered.earlyMailbox?.answer(server, request)) ??
+        adapter.request(server, request, signal, silenceMs),
     };
   };
   const parts = {

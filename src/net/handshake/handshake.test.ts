@@ -213,7 +213,7 @@ describe('two members', () => {
     expect([left.outcome, left.frames]).toEqual(['up', [frame, frame]]);
   });
 
-  test.each([1, 3])(
+  test.each([2, 4])(
     '[NET104] an end of version %i is refused, and each learns the other’s version',
     version => {
       const [ana, bo] = [device('ana'), device('bo', { version })];
@@ -225,7 +225,7 @@ describe('two members', () => {
         peer: { version: claimed, deviceId: deviceIdOf(identity.crypto, identity.deviceKey) },
       });
       expect(left.effects).toContainEqual(claimOf(bo, version));
-      expect(right.effects).toContainEqual(claimOf(ana, 2));
+      expect(right.effects).toContainEqual(claimOf(ana, 3));
     },
   );
 });
@@ -309,11 +309,11 @@ describe('who is refused', () => {
   });
 
   test('[NET104] two versions whose hellos are changed in transit to look equal', () => {
-    const { left, right } = ends(device('ana'), device('bo', { version: 3 }));
+    const { left, right } = ends(device('ana'), device('bo', { version: 4 }));
     const swapped = (bytes: Uint8Array): Uint8Array => {
       const decoded = decodeHello(bytes);
       return decoded.ok
-        ? encodeHello({ ...decoded.value, versions: [5 - decoded.value.versions[0]!] })
+        ? encodeHello({ ...decoded.value, versions: [7 - decoded.value.versions[0]!] })
         : bytes;
     };
     carry(left, right, swapped);
@@ -346,7 +346,7 @@ describe('who is refused', () => {
   });
 
   const greeting: Hello = {
-    versions: [2],
+    versions: [3],
     kind: 1,
     keyEpoch: 0,
     nonce: new Uint8Array(32).fill(5),
@@ -360,7 +360,7 @@ describe('who is refused', () => {
     ['NET103', 'weak-device-key', { deviceKey: fromHex(`ee${'ff'.repeat(31)}`) }],
     ['NET103', 'weak-sealing-key', { sealingKey: new Uint8Array(32) }],
     ['NET103', 'weak-sealing-key', { sealingKey: fromHex(`09${'00'.repeat(30)}80`) }],
-    ['NET104', 'other-version', { versions: [2, 3] }],
+    ['NET104', 'other-version', { versions: [3, 4] }],
     ['NET105', 'unknown-kind', { kind: 2 }],
     ['NET105', 'unknown-key-epoch', { keyEpoch: 1 }],
   ])('[%s] %s', (_, reason, changes) => {

@@ -105,7 +105,8 @@ const earlyFrameBytesMin = 64;
 
 export type HandshakeEffect =
   | { readonly type: 'say'; readonly bytes: Uint8Array<ArrayBuffer> }
-  | { readonly type: 'sign'; readonly message: Uint8Array }
+  /** `theirKey`: the device key that the other end names. The link comes up only if it proves that. */
+  | { readonly type: 'sign'; readonly message: Uint8Array; readonly theirKey: Uint8Array }
   | {
       readonly type: 'verify';
       readonly deviceKey: Uint8Array;
@@ -239,7 +240,7 @@ export class Handshake {
     this.#isCopy = replicaId === replicaIdOf(crypto, ownKey, spaceId, ownTabIndex, ownIncarnation);
     this.#theirs = { peer: { replicaId, deviceKey, sealingKey }, hello: bytes.slice() };
     this.#state = 'hearing';
-    return [{ type: 'sign', message: this.#transcript(this.#channel.role) }];
+    return [{ type: 'sign', message: this.#transcript(this.#channel.role), theirKey: deviceKey }];
   }
 
   #refusalOf(hello: Hello): HandshakeRefusal | undefined {

@@ -47,7 +47,6 @@ test('[NET96] an offer that is still being opened when its sender leaves the roo
     await encrypt()
   ).encrypt(dialler, self, { dial: '0011223344556677', data: await anOffer() });
   mesh.setOnline(true);
-  await expect.poll(() => socket.onmessage).not.toBeNull();
   socket.onopen?.();
   socket.say({ type: 'welcome', peers: [dialler] });
   socket.say({ type: 'signal', from: dialler, body });

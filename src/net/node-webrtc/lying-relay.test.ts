@@ -95,6 +95,7 @@ function lyingServer(space: Space, remakesMacs: boolean) {
     };
     const socket = {
       onmessage: null as ((event: { data: string }) => void) | null,
+      readyState: 1,
       send: serve,
       close: nothing,
     };

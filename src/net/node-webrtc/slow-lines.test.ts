@@ -58,12 +58,13 @@ function placeBehind(line: Line, rooms: Rooms): MeetingPlace {
         const joined = rooms.join(message.topic, message.peer, { send, refuse: () => undefined });
         if (joined.ok) seat = joined.occupant;
       } else if (message.type === 'ping') send({ type: 'pong' });
-      else rooms.relay(seat!, message.to, message.body, message.type);
+      else if (message.type !== 'mailbox') rooms.relay(seat!, message.to, message.body, message.type);
     };
     // TCP, TLS and the upgrade.
-    const opening = setTimeout(() => socket.send(first), 3 * line.roundTripMs);
+    const opening = setTimeout(() => socket.onopen(), 3 * line.roundTripMs);
     const socket = {
       onmessage: null as ((event: { data: string }) => void) | null,
+      onopen: () => socket.send(first),
       send: (text: string) => carry(() => serve(text)),
       close: () => {
         clearTimeout(opening);

@@ -5,7 +5,7 @@
  */
 import { toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
-import { linksMax } from '../../base/limits.ts';
+import { fullMeshMax, linksMax } from '../../base/limits.ts';
 import type { Counters } from '../../base/trace.ts';
 import type { Dialer, DialStep } from '../dialer.ts';
 import { anyone } from '../anyone.ts';
@@ -25,7 +25,7 @@ import { Tunnels, type TunnelLink } from './tunnel/tunnels.ts';
 /** `slowed`: relayed, and held up by the server's limits. `local`: to a tab of this browser. */
 export type Route = 'direct' | 'relayed' | 'slowed' | 'local';
 
-/** If a server answers and does not list a tab of this browser after this, that tab has no server. */
+/** In a crowd, membership chooses the links. A tab of this browser that no server lists after this has no server. */
 const listedWithinMs = 3_000;
 
 export interface ConnectionEvents {
@@ -133,7 +133,8 @@ export class Connections {
   /** The dialer knows nothing of these, and all of them are linked. */
   #tabsWithoutServer(nowMs: number): LinkId[] {
     const { meetingPoints } = this.#room;
-    const tabs = this.#local?.peers(meetingPoints.mayAnswer ? nowMs - listedWithinMs : Infinity) ?? [];
+    const isCrowd = this.#dialer.isCrowd || (this.#local?.peers().length ?? 0) >= fullMeshMax;
+    const tabs = this.#local?.peers(isCrowd ? nowMs - listedWithinMs : Infinity) ?? [];
     return tabs.filter(peer => !meetingPoints.has(peer) && !this.#room.hasOtherVersion(peer));
   }
 
@@ -195,7 +196,10 @@ export class Connections {
         this.#refusals.add('signal: crowd');
         return;
       }
+      const isReplacing = this.#hasDirectLink(from);
       this.#connect(from, dial, false);
+      // A tunnel can carry the link until the new connection stands.
+      if (isReplacing) this.#events.hurried();
     }
     const link = this.#links.get(from)?.carrier;
     const refused = link?.dial === dial ? link.signal(data) : 'stale';

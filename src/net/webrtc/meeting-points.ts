@@ -33,6 +33,9 @@ export interface MeetingPointsEvents {
   readonly absent: (peer: LinkId) => void;
   readonly signal: (from: LinkId, body: string) => void;
   readonly frame?: (from: LinkId, pipe: Pipe, body: string) => void;
+  /** As in `SignalingEvents`. */
+  readonly joining?: (url: string) => void;
+  readonly silent?: () => void;
   /** A server refused us, or sent something that is not in the protocol. */
   readonly refused: (reason: string) => void;
 }
@@ -83,18 +86,18 @@ export class MeetingPoints {
   }
 
   /** A link has fallen silent, so the sockets may be dead as well. */
-  probe(timeoutMs?: number): void {
-    for (const { client } of this.#points) client.probe(timeoutMs);
+  probe(timeoutMs?: number, quietMs?: number): void {
+    for (const { client } of this.#points) client.probe(timeoutMs, quietMs);
+  }
+
+  /** As `SignalingClient.askMailbox`, on the socket to this very server. */
+  async askMailbox(url: string, request: Uint8Array): Promise<Uint8Array | undefined> {
+    return this.#points.find(point => point.url === url)?.client.askMailbox(request);
   }
 
   close(): void {
     this.#isOnline = false;
     for (const { client } of this.#points) client.close();
-  }
-
-  /** Some server is connected, or may be in a moment. */
-  get mayAnswer(): boolean {
-    return this.#state === 'connected' || this.#state === 'connecting';
   }
 
   has(peer: LinkId): boolean {
@@ -136,6 +139,8 @@ export class MeetingPoints {
       { url, topic, peer, random, openSocket },
       {
         refused: this.#events.refused,
+        joining: () => this.#events.joining?.(url),
+        silent: () => this.#events.silent?.(),
         state: state => {
           if (state !== 'connected') {
             point.room.clear();
@@ -212,6 +217,7 @@ export class MeetingPoints {
         if (message.reason === 'relay-full')
           point.pausedUntilMs = performance.now() + (message.retryAfterMs ?? 0);
         break;
+      case 'mailbox':
       case 'pong':
         break;
     }

@@ -18,7 +18,7 @@ import { FramedLinks, type Traffic } from '../framed-links.ts';
 import { isIntroductionMessage } from '../introduction-messages.ts';
 import type { PastedDone, PastedText } from '../pasted.ts';
 import type { Lane, LinkId, SendResult, Transport, TransportEvent } from '../transport.ts';
-import { LinkCheck, socketAnswerMs } from '../link-check.ts';
+import { linkAnswerMs, LinkCheck, socketAnswerMs } from '../link-check.ts';
 import { Connections, type Route } from './connections.ts';
 import type { MeshConfig } from './mesh-config.ts';
 import { directAfterMs, Room } from './room.ts';
@@ -55,16 +55,18 @@ export class Mesh implements Transport {
         if (isIntroductionMessage(bytes)) this.#room.received(linkId, bytes);
         else this.#notify({ type: 'message', linkId, lane, bytes });
       },
-      part: linkId => {
-        this.#notify({ type: 'alive', linkId });
+      part: (linkId, kind) => {
+        this.#notify({ type: 'alive', linkId, kind });
       },
       refusals: this.refusals,
     });
     this.#dialer = new Dialer(this.self, config.random);
     this.#room = new Room(config, this.self, this.#dialer, this.refusals, {
       notify: event => {
+        if (event.type === 'joining') this.#check.rejoined();
         this.#notify(event);
       },
+      socketSilent: () => this.#check.begin(performance.now()),
       arrived: () => {
         this.tick();
         clearTimeout(this.#dialTimer);
@@ -89,8 +91,8 @@ export class Mesh implements Transport {
         this.#down(peer, reason);
       },
       frame: (peer, lane, frame) => {
+        this.#noteLife(peer);
         if (this.#isCutOff(peer)) return;
-        this.#check.received(peer, performance.now());
         this.#framed.arrived(peer, lane, frame, performance.now());
         this.#scheduleDue();
       },
@@ -148,6 +150,11 @@ export class Mesh implements Transport {
   /** The addresses of the signaling servers that answer. */
   servers(): readonly string[] {
     return this.#room.meetingPoints.servers();
+  }
+
+  /** See `MeetingPoints.askMailbox`. */
+  askMailbox(server: string, request: Uint8Array): Promise<Uint8Array | undefined> {
+    return this.#room.meetingPoints.askMailbox(server, request);
   }
 
   /** To a session in the room, linked or not. */
@@ -238,8 +245,7 @@ export class Mesh implements Transport {
 
   /** The device may have another address now. Sockets and links that stay silent are replaced (NET45). */
   checkLinks(): void {
-    const open = this.#connections.peers().filter(peer => this.#connections.open(peer) !== undefined);
-    this.#check.begin(open, performance.now());
+    this.#check.begin(performance.now());
     this.#room.meetingPoints.probe(socketAnswerMs);
   }
 
@@ -270,6 +276,7 @@ export class Mesh implements Transport {
     if (this.#closed) return;
     const nowMs = performance.now();
     if (this.#check.hasSlept(nowMs, Date.now())) this.checkLinks();
+    else if (this.#check.areAllSilent(nowMs)) this.#room.meetingPoints.probe(linkAnswerMs, linkAnswerMs);
     for (const peer of this.#check.failed(nowMs)) this.#redial(peer, nowMs);
     this.#framed.expire(nowMs);
     if (!this.#isOnline) this.#connections.preferLocal();
@@ -286,7 +293,13 @@ export class Mesh implements Transport {
     this.#dialer.hurry(nowMs, peer);
   }
 
+  #noteLife(peer: LinkId): void {
+    const route = this.routeOf(peer);
+    if (route !== undefined && route !== 'local') this.#check.received(peer, performance.now());
+  }
+
   #up(peer: LinkId, replicaId: ReplicaId): void {
+    this.#noteLife(peer);
     this.#framed.opened(peer);
     this.#room.linkUp(peer, replicaId, older => {
       this.#connections.end(older, 'replaced');

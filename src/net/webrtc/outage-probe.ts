@@ -1,13 +1,12 @@
 /**
  * During an outage, asks over HTTP whether a WebSocket is worth opening. Browsers delay a WebSocket
  * to an address that has failed (RFC 6455, 7.2.3). Firefox's delay grows with each failure, up to a
- * minute, and is shared by all tabs. HTTP requests are not delayed.
+ * minute, and is shared by all tabs. They also open one socket to a server at a time (4.1), so a second one
+ * would wait behind a stuck one. HTTP requests are not delayed.
  */
 
-/** The next poll waits this long for the last. A lost SYN is sent again after 1 and 3 s, and then ever more seldom. */
-const pollMs = 4000;
-/** A request goes on beside later ones, for a slow line. Four overlap at most, of a browser's six connections. */
-const requestMsMax = 20_000;
+/** One request at a time may take this long, for a slow line. */
+const patientMs = 20_000;
 /**
  * To a page, another origin that answers without CORS headers looks like one that is down. So a
  * socket is tried all the same after this many silent polls, then after twice as many, …
@@ -17,62 +16,70 @@ const silentPollsFirst = 8;
 const silentPollsMax = 64;
 
 export class OutageProbe {
-  /** Whether the last poll ended with an answer of the server. */
-  hasAnswered = false;
+  /** How long the server took to answer the last poll. Undefined if it has not. */
+  answerMs: number | undefined;
   readonly #url: URL;
-  /** An answer has come that no poll has reported yet. */
-  #isAnswerNew = false;
+  /** The time of an answer that no poll has reported yet. */
+  #newAnswerMs: number | undefined;
+  #hasPatientRequest = false;
   #silentPolls = 0;
   #silentPollsAllowed = silentPollsFirst;
   /** The page's content security policy allows sockets to this server, but no requests. */
   #isForbidden = false;
 
-  /** Undefined unless `failed` is a browser's own socket: nothing delays any other. */
-  static of(failed: WebSocket): OutageProbe | undefined {
+  /** Undefined unless `socket` is a browser's own: nothing delays any other. */
+  static of(socket: WebSocket): OutageProbe | undefined {
     // `instanceof` would also hold for a class that has replaced the global one.
-    const isNative = Object.prototype.toString.call(failed) === '[object WebSocket]';
-    return 'location' in globalThis && isNative ? new OutageProbe(failed.url) : undefined;
+    const isNative = Object.prototype.toString.call(socket) === '[object WebSocket]';
+    return 'location' in globalThis && isNative ? new OutageProbe(socket.url) : undefined;
   }
 
   private constructor(socketUrl: string) {
     this.#url = new URL(socketUrl.replace(/^ws/, 'http'));
   }
 
-  /** Never rejects. */
-  async isWorthDialling(): Promise<boolean> {
-    if (this.#isForbidden) return true;
-    const { origin } = this.#url;
+  /** Sets `answerMs`, within `waitMs`. Never rejects. */
+  async poll(waitMs: number): Promise<void> {
+    if (this.#isForbidden) return;
     const listening = new AbortController();
     const onViolation = ({ blockedURI }: SecurityPolicyViolationEvent): void => {
-      this.#isForbidden ||= blockedURI.startsWith(origin);
+      this.#isForbidden ||= blockedURI.startsWith(this.#url.origin);
     };
     addEventListener('securitypolicyviolation', onViolation, { signal: listening.signal });
     // The event may come after the rejection.
-    setTimeout(() => listening.abort(), pollMs);
-    if (!this.#isAnswerNew)
-      await Promise.race([this.#ask(), new Promise(resolve => setTimeout(resolve, pollMs))]);
-    this.hasAnswered = this.#isAnswerNew;
-    this.#isAnswerNew = false;
-    if (this.hasAnswered) return true;
-    if (origin === location.origin || ++this.#silentPolls < this.#silentPollsAllowed) return false;
+    setTimeout(() => listening.abort(), waitMs);
+    if (this.#newAnswerMs === undefined)
+      await Promise.race([this.#ask(waitMs), new Promise(resolve => setTimeout(resolve, waitMs))]);
+    this.answerMs = this.#newAnswerMs;
+    this.#newAnswerMs = undefined;
+  }
+
+  /** Call it once after each poll. */
+  isWorthDialling(): boolean {
+    if (this.#isForbidden || this.answerMs !== undefined) return true;
+    if (this.#url.origin === location.origin || ++this.#silentPolls < this.#silentPollsAllowed) return false;
     this.#silentPolls = 0;
     this.#silentPollsAllowed = Math.min(2 * this.#silentPollsAllowed, silentPollsMax);
     return true;
   }
 
-  async #ask(): Promise<void> {
+  /** Two requests overlap at most, since a browser has only six connections to a server. */
+  async #ask(waitMs: number): Promise<void> {
+    const isPatient = !this.#hasPatientRequest;
+    const sentMs = performance.now();
+    this.#hasPatientRequest = true;
     try {
-      const signal = AbortSignal.timeout(requestMsMax);
       const { status } = await fetch(this.#url, {
         method: 'HEAD',
         cache: 'no-store',
         redirect: 'manual',
-        signal,
+        signal: AbortSignal.timeout(isPatient ? patientMs : Math.ceil(waitMs)),
       });
       // Otherwise a proxy answers for a server that is down.
-      if (status < 502 || status > 504) this.#isAnswerNew = true;
+      if (status < 502 || status > 504) this.#newAnswerMs = performance.now() - sentMs;
     } catch {
       // Silent.
     }
+    if (isPatient) this.#hasPatientRequest = false;
   }
 }

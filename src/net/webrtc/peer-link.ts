@@ -19,10 +19,13 @@ import type { Carrier, CarrierEvents } from './carrier.ts';
 import { bindingOf, type Binding } from './channel-binding.ts';
 import type { MakePeer } from './platform.ts';
 
-/** Both sides create it under this number. Nothing announces it, so simple-peer never sees it. */
-const controlChannelId = 1000;
+/**
+ * Both sides create it under this number. Nothing announces it, so simple-peer never sees it.
+ * Firefox up to version 140 has only 256 outgoing streams, so all ids are below that.
+ */
+const controlChannelId = 100;
 /** From the dialler, and to the dialler. */
-const outboxChannelIds = [1001, 1002] as const;
+const outboxChannelIds = [101, 102] as const;
 
 /** What we need from inside simple-peer: the connection, and its channel's buffer. */
 interface PeerInternals {

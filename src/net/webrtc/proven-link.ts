@@ -23,8 +23,8 @@ import type { BindingRefusal } from './channel-binding.ts';
 
 /** Who we are on every link of a space, with the two things that take time. */
 export interface LinkIdentity extends SpaceIdentity {
-  /** Ed25519 by the device key, 64 bytes. */
-  readonly sign: (message: Uint8Array) => Promise<Uint8Array>;
+  /** Ed25519 by the device key, 64 bytes. `theirKey`: the other end's device key. */
+  readonly sign: (message: Uint8Array, theirKey?: Uint8Array) => Promise<Uint8Array>;
   readonly verify: (deviceKey: Uint8Array, message: Uint8Array, signature: Uint8Array) => Promise<boolean>;
 }
 
@@ -195,9 +195,9 @@ export class ProvenLink<Under extends Carrier> {
     }
   }
 
-  async #sign({ message }: Extract<HandshakeEffect, { type: 'sign' }>): Promise<void> {
+  async #sign({ message, theirKey }: Extract<HandshakeEffect, { type: 'sign' }>): Promise<void> {
     const { sign } = await this.#identity;
-    const signature = await sign(message).catch(() => undefined);
+    const signature = await sign(message, theirKey).catch(() => undefined);
     this.#step({ type: 'signed', signature });
   }
   async #verify(effect: Extract<HandshakeEffect, { type: 'verify' }>): Promise<void> {

@@ -22,6 +22,8 @@ export interface RoomEvents {
   readonly notify: (event: TransportEvent) => void;
   /** A server has named a peer. */
   readonly arrived: () => void;
+  /** A socket has fallen silent, and is being replaced. */
+  readonly socketSilent: () => void;
   readonly left: (peer: LinkId) => void;
   /** Opened, and from a session that is not known to be old. */
   readonly signal: (from: LinkId, signal: Signal) => void;
@@ -72,6 +74,8 @@ export class Room {
         state: state => {
           events.notify({ type: 'signaling', state });
         },
+        joining: server => events.notify({ type: 'joining', server }),
+        silent: events.socketSilent,
         present: peers => {
           for (const peer of peers) this.connect(peer);
           events.arrived();

@@ -18,8 +18,9 @@ class ServerEnd {
   send(text: string): void {
     this.heard.push(text);
   }
+  isClosed = false;
   close(): void {
-    // The client has let go of it.
+    this.isClosed = true;
   }
   say(message: ServerMessage): void {
     this.onmessage?.({ data: encodeServerMessage(message) });
@@ -41,6 +42,8 @@ beforeEach(() => {
       state: state => states.push(state),
       message: ({ type }) => messages.push(type),
       refused: reason => messages.push(reason),
+      joining: () => undefined,
+      silent: () => undefined,
     },
   );
   client.setOnline(true);
@@ -95,9 +98,9 @@ test('[NET90] a retry delay from a refusal that did not close the socket does no
 
 test('[NET90] a socket that is lost without a word is tried again with jittered backoff', () => {
   welcomed().onclose?.();
-  vi.advanceTimersByTime(249);
+  vi.advanceTimersByTime(124);
   expect(ServerEnd.all).toHaveLength(1);
-  vi.advanceTimersByTime(251);
+  vi.advanceTimersByTime(126);
   expect(ServerEnd.all).toHaveLength(2);
 });
 
@@ -145,12 +148,47 @@ test('[NET92] a server that refuses connections is called every three seconds', 
   expect(pauses.length).toBeGreaterThan(90);
 });
 
-test('[NET170] calls that time out get twice as long each time, up to the cap', () => {
-  const pauses = pausesMs(() => undefined);
-  for (const [at, deadlineMs] of [4000, 8000, 16_000, 32_000, 40_000, 40_000].entries()) {
-    expect(pauses[at]).toBeGreaterThan(deadlineMs);
-    expect(pauses[at]).toBeLessThanOrEqual(deadlineMs + 3_050);
+test('[NET92] beside a stuck attempt, another begins at least every 2.5 s, and at first about every second', () => {
+  const pauses = pausesMs(() =>
+    expect(ServerEnd.all.filter(({ isClosed }) => !isClosed).length).toBeLessThanOrEqual(2),
+  );
+  expect(Math.max(...pauses.slice(0, 8))).toBeLessThanOrEqual(1300);
+  expect(Math.max(...pauses)).toBeLessThanOrEqual(2550);
+});
+
+test('[NET170] the patient attempt gets twice as long each time, up to the cap', () => {
+  welcomed().onclose?.();
+  vi.advanceTimersToNextTimer();
+  for (const deadlineMs of [4000, 8000, 16_000, 32_000, 40_000, 40_000]) {
+    const patient = ServerEnd.all.at(-1)!;
+    vi.advanceTimersByTime(deadlineMs - 1);
+    expect(patient.isClosed).toBe(false);
+    vi.advanceTimersByTime(1);
+    expect(patient.isClosed).toBe(true);
+    vi.advanceTimersToNextTimer();
   }
+});
+
+test.each([0, 1])('[NET92] of two attempts, only the one that opens first joins (%i)', first => {
+  vi.advanceTimersByTime(1000);
+  const [winner, loser] = first === 0 ? ServerEnd.all : ServerEnd.all.toReversed();
+  winner!.onopen?.();
+  loser!.onopen?.();
+  expect([winner!.heard.length, loser!.heard.length, loser!.isClosed]).toEqual([1, 0, true]);
+  winner!.say({ type: 'welcome', peers: [] });
+  vi.advanceTimersByTime(10_000);
+  expect([states.at(-1), ServerEnd.all.length]).toEqual(['connected', 2]);
+});
+
+test('[MAIL31] a question to the mailbox follows the join at once, and ends with its socket', async () => {
+  const [end] = ServerEnd.all;
+  expect(await client.askMailbox(Uint8Array.of(1))).toBeUndefined();
+  end!.onopen?.();
+  const answers = [client.askMailbox(Uint8Array.of(1)), client.askMailbox(Uint8Array.of(2))];
+  expect(end!.heard.map(text => JSON.parse(text).type)).toEqual(['join', 'mailbox', 'mailbox']);
+  end!.say({ type: 'mailbox', body: 'Aw' });
+  end!.onclose?.();
+  expect(await Promise.all(answers)).toEqual([Uint8Array.of(3), undefined]);
 });
 
 test('[NET45] a routine ping, as is overdue after sleep, gives a suspected socket no more time', () => {

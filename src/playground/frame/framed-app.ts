@@ -47,7 +47,9 @@ export class FramedApp implements RunningApp {
   read(): Reading {
     const { group, network, replica } = this.#session;
     const { observation, reading } = this.#observer.sample;
-    const routes = [...reading.links.values()].map(({ relayed }) => relayed);
+    const connected = replica.status().peers.filter(({ state }) => state === 'connected');
+    const links = connected.flatMap(({ replicaId }) => reading.links.get(replicaId) ?? []);
+    const routes = links.map(({ relayed }) => relayed);
     const direct = routes.filter(route => route === undefined).length;
     this.#documents ??= this.#readDocuments();
     const { content, sample, sheets } = this.#documents;

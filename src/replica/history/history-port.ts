@@ -194,10 +194,12 @@ export class HistoryPort {
   links(): Link[] {
     return [...(this.#wiring.peerNetwork?.exchange.linkTable.upByPeer.values() ?? [])];
   }
-  wantsCheckpoint({ peer }: Link): boolean {
-    return (
-      peer !== undefined && this.#wiring.peerNetwork?.presence.fieldOf(peer, wantsCheckpointField) === true
-    );
+  /** How many pieces of our checkpoint this peer has. Undefined unless it wants one. */
+  checkpointPiecesOf({ peer }: Link): number | undefined {
+    const field = peer && this.#wiring.peerNetwork?.presence.fieldOf(peer, wantsCheckpointField);
+    if (typeof field !== 'object' || field === null) return undefined;
+    const count = (field as Record<string, unknown>)[this.config.replicaId];
+    return typeof count === 'number' ? count : 0;
   }
   send({ linkId }: Link, bytes: Uint8Array): void {
     this.#wiring.output.emit({ type: 'send', linkId, lane: 'data', bytes });

@@ -25,7 +25,7 @@ export const checkpointVersion = 3;
 export const signaturesMessage = 21;
 /** The first byte of a piece of a shared checkpoint. */
 export const checkpointMessage = 22;
-/** The presence field of a joiner that would start from one. */
+/** The presence field of a joiner that would start from one: by sender, how many pieces it has. */
 export const wantsCheckpointField = 'wantsCheckpoint';
 /** The key, among the packs, of the note that this disk has started from one and has not verified it. */
 export const unverifiedKey = '03';

@@ -7,7 +7,7 @@ import type { Crypto } from '../../base/ports.ts';
 import { concatBytes, fromHex, utf8 } from '../../base/bytes.ts';
 import { type Decoded, Reader, Writer, decode, readSome } from '../../base/codec.ts';
 import { type SpaceId, replicaIdOf } from '../../base/ids.ts';
-import { counterMax } from '../../base/limits.ts';
+import { counterMax, transferBytesTarget } from '../../base/limits.ts';
 import { isWeakKey } from '../../base/weak-keys.ts';
 import type { VectorClock } from '../../clocks/vector-clock.ts';
 import { signatureBytes, decodeBatch, type Batch } from '../../sync/batch.ts';
@@ -29,9 +29,9 @@ export const sharedCheckpointVersion = 6;
 const batchesMax = 2 ** 23;
 /** An entry of the order has sixteen bits. */
 const logsMax = 2 ** 16 / sizeClasses;
-/** A piece fits into a message, and into a part of a mailbox. */
-const pieceBytes = 512 * 1024;
-const piecesMax = 12;
+const pieceBytes = transferBytesTarget;
+/** A joiner holds it whole. */
+const bytesMax = 6 * 1024 * 1024;
 /** Tabs take the lowest free tab index. */
 const tabIndexesTried = 64;
 
@@ -71,7 +71,7 @@ export function encodeShared({
   writeColumn(writer, writeOrder(new Writer(), order).finish());
   writer.varUint(records.length);
   for (const { bytes } of records) writer.varBytes(bytes);
-  return writer.length + signatureBytes > piecesMax * pieceBytes ? undefined : writer.finish();
+  return writer.length + signatureBytes > bytesMax ? undefined : writer.finish();
 }
 
 /** Checks everything but the signatures and the documents. */
@@ -142,6 +142,8 @@ export function inPieces(signed: Uint8Array): Uint8Array[] {
 export function addPiece(pieces: Uint8Array[], piece: Uint8Array): Uint8Array | undefined {
   const [, number, count = 0] = piece;
   if (number === 0) pieces.length = 0;
-  if (number !== pieces.length || count > piecesMax || number >= count) return undefined;
-  return pieces.push(piece.subarray(3)) === count ? concatBytes(...pieces.splice(0)) : undefined;
+  const bytes = piece.subarray(3);
+  const total = pieces.reduce((sum, { length }) => sum + length, bytes.length);
+  if (number !== pieces.length || number >= count || total > bytesMax) return undefined;
+  return pieces.push(bytes) === count ? concatBytes(...pieces.splice(0)) : undefined;
 }

@@ -29,6 +29,9 @@ const packWeightBytes = 96 * 1024;
 /** A certificate follows its pack closely, or never comes. */
 const deferredPacksMax = 16;
 
+/** A pack, or a piece of a checkpoint. */
+export const isPacked = (item: Uint8Array): boolean => isPack(item) || item[0] === checkpointMessage;
+
 export interface InboxContext {
   readonly config: ReplicaConfig;
   readonly log: BatchLog;
@@ -108,7 +111,7 @@ export class Inbox {
   receive(batches: readonly Uint8Array[], from: ReplicaId): readonly (Batch | undefined)[] {
     const group: MessageBatches = { left: 0, sound: [] };
     return batches.map(bytes => {
-      if (isPack(bytes) || bytes[0] === checkpointMessage) {
+      if (isPacked(bytes)) {
         const { length } = this.packs;
         if (length < packsQueuedMax && this.verifyingBytes - length * packWeightBytes < verifyingBytesMax)
           this.packs.push({ bytes: bytes.slice(), from });

@@ -1,13 +1,12 @@
 /** Splits an answer to a request for batches into messages. */
+import { transferBytesTarget } from '../../base/limits.ts';
 
-/** A single batch or pack may be larger. */
-const messageBytesTarget = 60 * 1024;
-
+/** A single batch or pack may be larger than a message's target. */
 export function inMessages(batches: readonly Uint8Array[]): Uint8Array[][] {
   const messages: Uint8Array[][] = [];
   let size = Infinity;
   for (const bytes of batches) {
-    if (size + bytes.length > messageBytesTarget) {
+    if (size + bytes.length > transferBytesTarget) {
       messages.push([]);
       size = 0;
     }

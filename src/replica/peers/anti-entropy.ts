@@ -108,7 +108,8 @@ export class AntiEntropy {
     for (const [link, { touchedMs }] of this.#fetching) {
       const isUp = link.peer !== undefined && this.#context.upByPeer.get(link.peer) === link;
       // The next walk finds again what is given up, here or elsewhere.
-      if (!isUp || nowMs - touchedMs > requestTimeoutMs) this.#fetching.delete(link);
+      const isSilent = nowMs - touchedMs > requestTimeoutMs && nowMs >= link.busyUntilMs;
+      if (!isUp || isSilent) this.#fetching.delete(link);
     }
   }
 

@@ -95,16 +95,16 @@ describe('links', () => {
     const state = () => lone.replica.status().peers[0]?.state;
     for (let part = 0; part < 10; part++) {
       lone.pass(3000);
-      lone.step({ type: 'alive', linkId: 'link' });
+      lone.step({ type: 'alive', linkId: 'link', kind: 0 });
       expect(state()).toBe('connected');
     }
     lone.pass(4000);
     expect(state()).toBe('silent');
-    lone.step({ type: 'alive', linkId: 'link' });
+    lone.step({ type: 'alive', linkId: 'link', kind: 0 });
     expect(state()).toBe('connected');
     lone.pass(11_000);
     expect(lone.drops).toEqual([{ linkId: 'link', reason: 'silent' }]);
-    lone.step({ type: 'alive', linkId: 'link' });
+    lone.step({ type: 'alive', linkId: 'link', kind: 0 });
     expect(lone.replica.status().peers).toMatchObject([{ replicaId: author.replicaId, state: 'gone' }]);
   });
 

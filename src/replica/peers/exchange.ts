@@ -17,7 +17,12 @@ import type { Floor } from '../../sync/access/floor.ts';
 import type { Split } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { decodeBundle, isBundle } from '../../sync/bundle.ts';
-import { decodeSyncMessage, encodeSyncMessage, type SyncMessage } from '../../sync/messages.ts';
+import {
+  carriesBatches,
+  decodeSyncMessage,
+  encodeSyncMessage,
+  type SyncMessage,
+} from '../../sync/messages.ts';
 import { Acknowledgements } from './acknowledgements.ts';
 import { Requests } from './requests.ts';
 import { WallClocks } from './wall-clocks.ts';
@@ -188,9 +193,11 @@ export class Exchange {
   }
 
   /** Part of a message arrived. It counts as a heartbeat, which a long message may be delaying. */
-  alive(linkId: LinkId): void {
+  alive(linkId: LinkId, kind: number): void {
     const link = this.linkTable.links.get(linkId);
-    if (link !== undefined) this.linkTable.receivedFrom(link);
+    if (link === undefined) return;
+    this.linkTable.receivedFrom(link);
+    if (carriesBatches(kind) || kind === signaturesMessage) this.#requests.partCame(link);
   }
 
   #route(link: Link, peer: ReplicaId, message: Exclude<SyncMessage, { type: 'hello' }>): void {
@@ -251,7 +258,9 @@ export class Exchange {
     const [batch] = this.#context.received([bytes], peer);
     if (batch === undefined) return;
     this.#antiEntropy.came(link, batch.id);
-    this.pushes.broadcast.came(peer, batch, !log.has(batch.id, batch) && !log.isWaiting(batch.id));
+    const isNew = !log.has(batch.id, batch) && !log.isWaiting(batch.id);
+    this.pushes.broadcast.came(peer, batch, isNew);
+    if (isNew) this.#requests.pushCame(link, bytes.length);
   }
 
   // ── Events of the replica ────────────────────────────────────────────────────────────────────────────────

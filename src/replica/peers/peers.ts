@@ -54,6 +54,8 @@ export interface Link {
   disagreements: number;
   /** When to ask for what its clock showed us, unless it has come by then. */
   askAtMs: number | undefined;
+  /** Batches are streaming in on it, and more may be on their way until then. */
+  busyUntilMs: number;
   /** How far its clock is from ours, as last measured. */
   clockOffset: ClockOffset | undefined;
   /** How far its last request was answered, in our order of delivery. */
@@ -80,6 +82,7 @@ export function openLink(linkId: LinkId, clock: HeldClock, nowMs: number, proven
     resyncedMs: -Infinity,
     disagreements: 0,
     askAtMs: undefined,
+    busyUntilMs: -Infinity,
     clockOffset: undefined,
     servedTo: 0,
     greetedWith: new Set(),

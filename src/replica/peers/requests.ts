@@ -11,15 +11,18 @@ import type { LinkId } from '../../net/transport.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { SyncMessage } from '../../sync/messages.ts';
+import { isPacked } from '../log/inbox.ts';
 import type { Past } from './past.ts';
 import type { Link } from './peers.ts';
 import { foldClock } from '../../sync/fold-clock.ts';
 
 /** Its author is sending us the batch anyway, so we ask others only after this. */
 export const graceMs = 500;
-/** A request that gets no answer for this long goes to another peer. */
+/** A request of whose answer nothing comes for this long goes to another peer. Heartbeats do not count. */
 export const requestTimeoutMs = 3000;
 const requestDeadline: Deadline = { minMs: requestTimeoutMs, roundTrips: 3, maxMs: 30_000 };
+/** A burst of pushes counts as going on for as long as its bytes would take on a line of 32 kbit/s. */
+const slowestBytesPerMs = 4;
 /** Bytes in answer to one request: one piece of the asker's window. */
 const answerBytesMax = 256 * 1024;
 /**
@@ -33,6 +36,8 @@ export const requestsAheadMax = 8;
  * batches are longer, we ask for more as they come.
  */
 const batchBytesLeast = 200;
+/** Less than this of packs does not renew a request, so a peer cannot keep it with a trickle. */
+const packedBytesMin = 512;
 /** The asker reads on only while at most this much waits for its signatures. */
 const verifyingBytesLow = 512 * 1024;
 
@@ -100,17 +105,36 @@ export class Requests {
       if (this.#request === undefined) this.#ask(link);
       else if (this.lacks(link) > 0) link.askAtMs = nowMs + graceMs;
     }
-    if (this.#request === undefined || nowMs - this.#request.touchedMs <= this.#timeoutMs) return;
-    const inVain = this.#request.linkId;
+    if (this.#request === undefined) return;
+    const { linkId, touchedMs } = this.#request;
+    const link = this.#context.links.get(linkId);
+    if (nowMs - touchedMs <= this.#timeoutMsOf(link) || nowMs < (link?.busyUntilMs ?? nowMs)) return;
     this.#request = undefined;
-    this.#askWhoHasMore(inVain);
+    this.#askWhoHasMore(linkId);
   }
 
-  /** The timeout of the request in flight. */
-  get #timeoutMs(): number {
-    const { links, members } = this.#context;
-    const peer = this.#request && links.get(this.#request.linkId)?.peer;
-    return deadlineMs(requestDeadline, peer && members.roundTripMsTo(peer));
+  #timeoutMsOf(link: Link | undefined): number {
+    return deadlineMs(requestDeadline, link?.peer && this.#context.members.roundTripMsTo(link.peer));
+  }
+
+  /** Part of a long message of batches or signatures has come. It is the answer, or what the answer waits behind. */
+  partCame(link: Link): void {
+    link.busyUntilMs = this.#context.nowMs() + this.#timeoutMsOf(link);
+  }
+  /** A new batch was pushed. One that follows a gap shows that something was lost, and delays no request. */
+  pushCame(link: Link, bytes: number): void {
+    const nowMs = this.#context.nowMs();
+    if (this.#context.log.waitingCount > 0) return;
+    const untilMs = Math.max(nowMs, link.busyUntilMs) + bytes / slowestBytesPerMs;
+    link.busyUntilMs = Math.min(untilMs, nowMs + this.#timeoutMsOf(link));
+  }
+  /** What this link's clock shows may be in a stream of its author's, and would then come twice. */
+  #mayBeOnItsWay({ clock }: Link): boolean {
+    const { log, upByPeer } = this.#context;
+    const nowMs = this.#context.nowMs();
+    for (const [peer, { busyUntilMs }] of upByPeer)
+      if (nowMs < busyUntilMs && (clock.get(peer) ?? 0) > (log.clock.get(peer) ?? 0)) return true;
+    return false;
   }
 
   /** The link starts afresh: what was asked on it may be lost. */
@@ -171,6 +195,11 @@ export class Requests {
    */
   batches(link: Link, peer: ReplicaId, batches: readonly Uint8Array[]): void {
     const request = this.#request?.linkId === link.linkId ? this.#request : undefined;
+    // Packs and pieces of a checkpoint are read later, so only their size counts.
+    const packedBytes = batches.reduce((sum, bytes) => sum + (isPacked(bytes) ? bytes.length : 0), 0);
+    if (request !== undefined && packedBytes >= packedBytesMin) request.touchedMs = this.#context.nowMs();
+    // The message that its parts have announced is here.
+    link.busyUntilMs = -Infinity;
     for (const batch of this.#context.received(batches, peer)) {
       if (batch !== undefined) this.#context.came(link, batch.id);
       const lacked = batch !== undefined && !this.#context.log.has(batch.id, batch);
@@ -295,7 +324,7 @@ export class Requests {
 
   #ask(link: Link): void {
     if (this.#request !== undefined || this.lacks(link) === 0) return;
-    if (this.#context.isUnpacking?.(link.peer) === true) {
+    if (this.#context.isUnpacking?.(link.peer) === true || this.#mayBeOnItsWay(link)) {
       link.askAtMs = this.#context.nowMs() + graceMs;
       return;
     }

@@ -70,6 +70,10 @@ export class Download {
     );
   }
 
+  /** A link that has ended explains its silence, and the next one to that peer begins afresh. */
+  forgetEndedLinks(): void {
+    for (const link of this.#failures.keys()) if (!this.#context.peers.has(link)) this.#failures.delete(link);
+  }
   fail(link: LinkId): void {
     const count = this.#failures.get(link)?.count ?? 0;
     const peer = this.#context.peers.get(link);

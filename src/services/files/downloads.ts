@@ -21,7 +21,8 @@ const graceMs = 2000;
 /** `ready` may be lost, or the predecessor may have lost its own source. */
 const pollMs = 500;
 const dialEveryMs = 2000;
-const buffersKeptMs = 10_000;
+/** What has arrived of a piece outlasts an outage this long. */
+const buffersKeptMs = 10 * 60_000;
 
 export class Downloads {
   readonly #context: NodeContext;
@@ -76,6 +77,7 @@ export class Downloads {
     const active: Download[] = [];
     let isRelayFree = true;
     for (const download of this.#all.values()) {
+      download.forgetEndedLinks();
       const hasTurn = active.length < activeMax && !isWhole(this.#copies.records.get(download.want.id));
       const peer: FilePeer | undefined = hasTurn ? this.#choose(download, isRelayFree) : undefined;
       if (peer?.link !== download.source) ports.changed();

@@ -9,7 +9,7 @@ import {
   mailboxPartBytesMax,
   mailboxPartsMax,
 } from '../../base/limits.ts';
-import type { Fetch, Part, Put, Refusal } from './messages.ts';
+import type { AccessFetch, Fetch, Part, Put, Refusal } from './messages.ts';
 
 /** A file takes a block of the disk, however short it is. */
 export const blockBytes = 4096;
@@ -81,11 +81,27 @@ export function admit<P extends Part>(parts: readonly P[], put: Put, id: string,
   return { ok: true, drops: parts.filter(goes) };
 }
 
-/** The parts whose bytes go into the answer: access parts first, then the oldest, while there is room. */
-export function pageOf<P extends Part>(parts: readonly P[], { known, wantsBytes, delta }: Fetch): P[] {
+/** The parts whose bytes go into the answer: access parts first, then the oldest, while there is room. One always fits. */
+export function pageOf<P extends Part>(parts: readonly P[], { known, wantsBytes, delta, page }: Fetch): P[] {
   const has = new Set(known);
   const named = new Set(delta?.wanted);
   const wanted = parts.filter(({ id }) => named.has(id) || (wantsBytes && !has.has(id)));
-  let left = mailboxPageBytesMax;
-  return wanted.sort((a, b) => Number(b.isLock) - Number(a.isLock)).filter(({ size }) => (left -= size) >= 0);
+  let left = page?.bytesMax ?? mailboxPageBytesMax;
+  return wanted
+    .sort((a, b) => Number(b.isLock) - Number(a.isLock))
+    .filter(({ size }, at) => (left -= size) >= 0 || at === 0);
+}
+
+/** What a part takes in an answer's list at most. */
+const listedBytes = 64;
+
+/** Those that `fetch` asks for, and the first of them that fit into its answer. */
+export function accessPageOf<P extends Part>(
+  parts: readonly P[],
+  fetch: AccessFetch,
+): { wanted: P[]; page: P[] } {
+  const has = new Set(fetch.known);
+  const wanted = parts.filter(({ id, isLock }) => isLock && !has.has(id));
+  let left = mailboxAccessBytesMax + listedBytes;
+  return { wanted, page: wanted.filter(({ size }) => (left -= size + listedBytes) >= 0) };
 }

@@ -16,7 +16,7 @@ import { fetchParts, isFull } from './parts.ts';
 import { type Log, type MailboxFailure, type MailboxPorts, type Steps, wait } from './ports.ts';
 import type { Uploader } from './uploader.ts';
 
-/** Units of single batches in one step. A new edit waits for at most these 1.5 MB. */
+/** Units of single batches in one step. */
 const unitsAtOnce = 8;
 /** Up to this many, packing a compacted space's last batches saves less than a listing takes. */
 const compactedLooseMax = 64;
@@ -29,6 +29,8 @@ export class Archive {
   readonly #uploader: Uploader;
   /** The ids of the other devices' listings at the last step. */
   #othersListings = '';
+  /** The line broke before the mailbox had all pieces of our checkpoint. */
+  #isCheckpointBroken = false;
   /** By part, for the last run that was asked for: the signature of each batch. */
   #signatures = new Map<string, ReadonlyMap<BatchId, Uint8Array>>();
 
@@ -49,8 +51,11 @@ export class Archive {
     return this.#inventory.writersListings().some(({ isTight }) => isTight);
   }
 
-  /** Does some of what is due. True if it should be called again soon. A failure is left to the next call. */
-  *step(): Steps<boolean> {
+  /**
+   * Does some of what is due, and stops between two parts once it `mustYield` to a new edit. True if it should be
+   * called again soon. A failure is left to the next call.
+   */
+  *step(mustYield = (): boolean => false): Steps<boolean> {
     const history = this.#ports.history?.();
     if (history === undefined) return false;
     const inventory = this.#inventory;
@@ -70,15 +75,20 @@ export class Archive {
     const unpacked = this.unpacked();
     let failure: MailboxFailure | undefined;
     if (unpacked.length >= (isCompacted ? Math.min(unit, compactedLooseMax) : unit))
-      failure = yield* uploader.putAll(unpacked, batches => uploader.itemsOf(batches, true), 'packs');
+      failure = yield* uploader.putAll(
+        unpacked,
+        batches => uploader.itemsOf(batches, true),
+        'packs',
+        mustYield,
+      );
     else if (!isCompacted && !this.#isTight) {
       const lacking = inventory.coverage(inventory.reliableParts('singles')).gaps(summary.clock);
-      failure = yield* uploader.putAll(lacking.subarray(0, unitsAtOnce * unit), batches =>
-        batches.filter(isSigned),
-      );
+      const some = lacking.subarray(0, unitsAtOnce * unit);
+      failure = yield* uploader.putAll(some, batches => batches.filter(isSigned), undefined, mustYield);
     }
     if (failure !== undefined) return isFull(failure) && (yield* this.makeRoom());
     const hasUploaded = inventory.parts !== before;
+    if (mustYield()) return true;
     return (yield* this.list()) === undefined && hasUploaded;
   }
 
@@ -118,7 +128,7 @@ export class Archive {
     const kinds = inventory.reliableParts().map(part => inventory.kindOf(part));
     const before = inventory.parts;
     if (
-      kinds.lastIndexOf('checkpoint') < kinds.lastIndexOf('packs') &&
+      (this.#isCheckpointBroken || kinds.lastIndexOf('checkpoint') < kinds.lastIndexOf('packs')) &&
       inventory.covered >= unit &&
       (isDue || !this.#isTight)
     )
@@ -138,9 +148,11 @@ export class Archive {
     const earlier = (yield* this.#uploader.ownParts()).filter(
       part => inventory.kindOf(part) === 'checkpoint',
     );
-    for (const bytes of pieces)
-      if ((yield* this.#uploader.put([{ bytes, runs: [] }], earlier.splice(0), 'checkpoint')) !== undefined)
-        return;
+    for (const bytes of pieces) {
+      const failure = yield* this.#uploader.put([{ bytes, runs: [] }], earlier.splice(0), 'checkpoint');
+      this.#isCheckpointBroken = failure === 'unreachable';
+      if (failure !== undefined) return;
+    }
   }
 
   #unlistedBy(listings: readonly Listing[]): Part[] {

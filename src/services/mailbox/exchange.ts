@@ -181,7 +181,9 @@ export class Exchange {
     let wantsBytes = inventory.summaries.size > 0 && this.#ports.history?.() === undefined;
     let known = [...inventory.summaries.keys(), ...inventory.coveredLabels().keys()];
     for (let page = 0; page < mailboxPartsMax; page++) {
-      const reply = yield* wait(this.#ports.request({ type: 'fetch', token, isVisit, wantsBytes, known }));
+      const reply = yield* wait(
+        this.#ports.request({ type: 'fetch', token, isVisit, wantsBytes, known, isPaged: true }),
+      );
       if (reply.type !== 'parts') return failureOf(reply);
       inventory.setParts(reply.parts.map(({ bytes: _, ...part }) => part));
       for (const notes of [this.#overflows, this.#offNotices])

@@ -40,7 +40,9 @@ export class FileParts {
   *fetch(wanted: readonly string[], isVisit = false): Steps<Map<string, Uint8Array> | MailboxFailure> {
     const [wantsBytes, { token }, { length }] = [wanted.length > 0, this.keys, this.#added];
     const known = wantsBytes ? [...this.listed.keys()].filter(id => !wanted.includes(id)) : [];
-    const reply = yield* wait(this.#ports.request({ type: 'fetch', token, isVisit, wantsBytes, known }));
+    const reply = yield* wait(
+      this.#ports.request({ type: 'fetch', token, isVisit, wantsBytes, known, isPaged: true }),
+    );
     if (reply.type !== 'parts') return failureOf(reply);
     const parts = [...reply.parts.map(({ bytes: _, ...part }) => part), ...this.#added.slice(length)];
     this.listed = new Map(parts.map(part => [part.id, part]));

@@ -40,16 +40,27 @@ interface Terms extends Pick<Put, 'isLock' | 'replaces' | 'seenLocks'> {
 }
 
 /**
- * Returns the part once the host has it, padded to a multiple of `sizeUnit`. `clock`: only for an overflow
- * note, which tells others that changes did not fit.
+ * Returns the part once the host has it. `clock`: only for an overflow note, which tells others that changes
+ * did not fit.
  */
 export function* putPart(
   ports: MailboxPorts,
   keys: MailboxKeys,
   items: readonly (Batch | Content)[],
-  { sizeUnit = 1, ...terms }: Terms & { readonly sizeUnit?: number },
+  terms: Terms,
   clock?: ReadonlyVectorClock,
 ): Steps<Part | MailboxFailure> {
+  return yield* putBytes(ports, keys, yield* encodePart(ports, keys, items, 1, clock), terms);
+}
+
+/** Padded to a multiple of `sizeUnit`. Its bytes are different each time. */
+export function* encodePart(
+  ports: MailboxPorts,
+  keys: MailboxKeys,
+  items: readonly (Batch | Content)[],
+  sizeUnit: number,
+  clock?: ReadonlyVectorClock,
+): Steps<Uint8Array> {
   const { crypto, spaceId, deviceKey } = ports;
   const { owner } = yield* wait(ports.uploadKey(keys.name));
   const runs = runsOfAll(items.map(item => ('runs' in item ? item : contentOf(item))));
@@ -67,12 +78,11 @@ export function* putPart(
       ports.encrypt(keys.encryption, { ...backup, batches: [...backup.batches, new Uint8Array(padding)] }),
     );
   }
-  const bytes = concatBytes(
+  return concatBytes(
     maskDeviceKey(crypto, keys, owner, deviceKey),
     yield* wait(ports.signAsDevice(vouchedMessage(crypto, keys, owner))),
     encrypted,
   );
-  return yield* putBytes(ports, keys, bytes, terms);
 }
 
 export function* putBytes(
@@ -131,7 +141,14 @@ export function* fetchParts(
     before = left.size;
     const known = listed.flatMap(({ id }) => (left.has(id) ? [] : id));
     const reply = yield* wait(
-      ports.request({ type: 'fetch', token: keys.token, isVisit: false, wantsBytes: true, known }),
+      ports.request({
+        type: 'fetch',
+        token: keys.token,
+        isVisit: false,
+        wantsBytes: true,
+        known,
+        isPaged: true,
+      }),
     );
     for (const { id, owner, bytes } of reply.type === 'parts' ? reply.parts : [])
       if (bytes !== undefined && left.delete(id))

@@ -43,7 +43,14 @@ export type Reply =
       readonly keptDays?: number;
       readonly expires?: boolean;
     })
-  | { readonly type: 'refused'; readonly reason: MailboxFailure };
+  | { readonly type: 'refused'; readonly reason: MailboxFailure }
+  /** The connection has broken, or `wasSilent` for too long. `arrived`: the beginning of the answer. */
+  | {
+      readonly type: 'refused';
+      readonly reason: 'unreachable';
+      readonly arrived: Uint8Array;
+      readonly wasSilent: boolean;
+    };
 
 /** What an exchange reads of a `Replica`. */
 export interface Log {

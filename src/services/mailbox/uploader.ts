@@ -2,23 +2,30 @@
  * Uploads batches of the log to a mailbox, split into parts, singly or as packs (compressed runs). It records
  * in the inventory what each part holds.
  */
-import { packBatchesMax } from '../../base/limits.ts';
+import { equalBytes } from '../../base/bytes.ts';
+import { packBatchesMax, transferBytesTarget } from '../../base/limits.ts';
 import { type Batch, isPack, isSigned } from '../../sync/batch.ts';
 import type { Item } from '../../sync/packs/items.ts';
 import type { Inventory } from './inventory.ts';
 import type { MailboxKeys } from './keys.ts';
 import { type PartKind, listingSizeUnit } from './listing.ts';
-import { contentOf, putPart, runsOfAll, type Content } from './parts.ts';
+import { contentOf, encodePart, putBytes, runsOfAll, type Content } from './parts.ts';
 import { wait, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
 import type { Part } from './messages.ts';
 
-/** A slow connection uploads this much within the server's time for a request. */
-export const partBytesTarget = 256 * 1024;
+/** A part is read only when it is whole. A single batch or pack may be larger. */
+export const partBytesTarget = transferBytesTarget;
+
+const isSame = (some: readonly Content[], others: readonly Content[]): boolean =>
+  some.length === others.length &&
+  some.every(({ bytes }, at) => equalBytes(bytes, (others[at] as Content).bytes));
 
 export class Uploader {
   readonly #ports: MailboxPorts;
   readonly #keys: MailboxKeys;
   readonly #inventory: Inventory;
+  /** The last part, until the host has it. Only the same bytes can resume its upload. */
+  #unsent: { readonly contents: readonly Content[]; readonly bytes: Uint8Array } | undefined;
 
   constructor(ports: MailboxPorts, keys: MailboxKeys, inventory: Inventory) {
     this.#ports = ports;
@@ -36,11 +43,12 @@ export class Uploader {
     return this.#ports.history?.()?.itemsOf(batches, packs) ?? batches.filter(isSigned);
   }
 
-  /** Reads the batches at `logIndexes` a pack at a time, and uploads a part whenever one is full. */
+  /** Reads the batches at `logIndexes` a pack at a time, and uploads a part whenever one is full, until it `mustYield`. */
   *putAll(
     logIndexes: Uint32Array,
     itemsOf: (batches: Batch[]) => readonly (Batch | Item)[],
     kind?: PartKind,
+    mustYield = (): boolean => false,
   ): Steps<MailboxFailure | undefined> {
     const sentPacks = new Set<string>();
     let part: Content[] = [];
@@ -51,7 +59,7 @@ export class Uploader {
       for (const item of itemsOf(read.filter(batch => batch !== undefined))) {
         if (part.length > 0 && size + item.bytes.length > partBytesTarget) {
           const failure = yield* this.put(part, [], kind);
-          if (failure !== undefined) return failure;
+          if (failure !== undefined || mustYield()) return failure;
           part = [];
           size = 0;
           sentPacks.clear();
@@ -83,14 +91,20 @@ export class Uploader {
     const replaces = replaced.map(({ id }) => id);
     const sizeUnit = kind === 'listing' ? listingSizeUnit : 1;
     const summary = { device: inventory.device, runs: runsOfAll(contents), kind };
-    const part = yield* putPart(this.#ports, this.#keys, contents, {
+    const unsent = this.#unsent;
+    const bytes =
+      unsent !== undefined && isSame(unsent.contents, contents)
+        ? unsent.bytes
+        : yield* encodePart(this.#ports, this.#keys, contents, sizeUnit);
+    this.#unsent = { contents, bytes };
+    const part = yield* putBytes(this.#ports, this.#keys, bytes, {
       isLock: false,
       replaces,
       seenLocks,
-      sizeUnit,
       summary,
     });
     if (typeof part === 'string') return part;
+    this.#unsent = undefined;
     inventory.summaries.set(part.id, summary);
     inventory.setParts([
       ...inventory.parts.filter(({ id }) => id !== part.id && !replaces.includes(id)),

@@ -208,7 +208,7 @@ export class ReplicaProcess implements Process {
 
   #transport(event: TransportEvent): void {
     this.#world.watch.received(this, event);
-    if (event.type === 'drained') return;
+    if (event.type === 'drained' || event.type === 'joining') return;
     this.#driver.step(event);
     this.#world.handled(this);
   }

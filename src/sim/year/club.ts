@@ -23,6 +23,7 @@ const dayMs = 24 * 3_600_000;
 const slowLineOf = (choice: number): Line => ({
   delayMs: 200 + 400 * (choice % 5),
   uploadBytesMax: choice % 3 === 0 ? Infinity : 1000 + 6 * choice,
+  downloadBytesMax: choice % 2 === 0 ? Infinity : 4000 + 6 * choice,
 });
 
 interface Backup {

@@ -6,6 +6,7 @@ import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { PeerNetwork } from '../../replica/peers/peer-network.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { spaceIdOf, type SpaceCredentials } from '../../space/access/opening.ts';
+import { encodeAnswer } from '../../services/mailbox/messages.ts';
 import { readAccessLists } from '../../space/mailbox/access-lists.ts';
 import type { MailboxAdapter } from '../../space/mailbox/ports.ts';
 import * as mover from '../../space/erasure/move.ts';
@@ -29,7 +30,10 @@ export interface Line {
   readonly delayMs: number;
   /** Larger uploads break off. */
   readonly uploadBytesMax: number;
+  /** An answer breaks off after this many bytes of its parts, if its caller can resume. */
+  readonly downloadBytesMax?: number;
 }
+const server = 'ws://virtual/signal';
 export const goodLine: Line = { delayMs: 20, uploadBytesMax: Infinity };
 
 /** Real curves would take a third of a seed's time. */
@@ -174,7 +178,7 @@ export class VirtualDevice {
         mesh,
         canConnect: true,
         servers: {
-          urls: ['ws://virtual/signal'],
+          urls: [server],
           random: system.random,
           openSocket: (_url, first) =>
             world.host.openSocket(first, run => void system.after(this.line.delayMs, run)),
@@ -183,7 +187,7 @@ export class VirtualDevice {
         enter: room => {
           room.onNetworkReady(PeerNetwork);
           if (this.isLinking && !this.isProbe)
-            mesh.renew(() => Promise.resolve(world.network.connect(this.name, room)));
+            mesh.renew(() => Promise.resolve(world.network.connect(this.name, room, server)));
         },
       },
       scheduler: {
@@ -235,11 +239,19 @@ export class VirtualDevice {
       request: async (_server, request, signal) => {
         if (signal.aborted || (this.isProbe && request.type === 'put'))
           return { type: 'refused', reason: 'unreachable' };
-        const { delayMs, uploadBytesMax } = this.line;
+        const { delayMs, uploadBytesMax, downloadBytesMax = Infinity } = this.line;
         await world.sleep(delayMs);
         if (request.type === 'put' && request.bytes.length > uploadBytesMax)
           return { type: 'refused', reason: 'unreachable' };
-        return host.request(request, this.name).finally(() => world.sleep(delayMs));
+        const reply = await host.request(request, this.name).finally(() => world.sleep(delayMs));
+        if (reply.type !== 'parts' || request.type !== 'fetch' || request.page === undefined) return reply;
+        const lostBytes = reply.parts.reduce(
+          (sum, { bytes }) => sum + (bytes?.length ?? 0),
+          -downloadBytesMax,
+        );
+        if (lostBytes <= 0) return reply;
+        const arrived = encodeAnswer(reply).subarray(0, -lostBytes);
+        return { type: 'refused', reason: 'unreachable', arrived, wasSilent: false };
       },
       notes: {
         read: () => Promise.resolve(this.disk.mailboxNotes),

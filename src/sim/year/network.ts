@@ -34,7 +34,7 @@ export class VirtualNetwork {
     this.links = new MemoryNetwork(task => system.after(linkDelayMs, task));
   }
 
-  connect(device: string, room: Room): RoomMesh {
+  connect(device: string, room: Room, server: string): RoomMesh {
     const mesh = this.links.connect(device, room);
     const subscribers = new Listeners<[event: TransportEvent]>();
     const discovered = (session: LinkId, isMet: boolean): void => {
@@ -70,6 +70,9 @@ export class VirtualNetwork {
         prove();
       },
       setOnline: online => {
+        // The replica goes online after this call.
+        if (online && !this.#occupants.has(occupant))
+          this.#system.after(0, () => subscribers.notify({ type: 'joining', server }));
         this.#setInRoom(occupant, online);
         if (!online) mesh.setOnline(false);
       },

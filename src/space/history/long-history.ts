@@ -13,6 +13,7 @@ import {
   type Prefix,
   type SignatureSource,
   unverifiedKey,
+  wantsCheckpointField,
 } from '../../replica/history/history.ts';
 import type { PackDirectory } from '../../replica/history/pack-directory.ts';
 import { Segments } from '../../replica/history/segments.ts';
@@ -346,7 +347,12 @@ export class LongHistory implements History {
     const pieces = this.#pieces.get(from) ?? [];
     this.#pieces.set(from, pieces);
     const signed = addPiece(pieces, piece);
-    if (signed === undefined) return;
+    if (signed === undefined) {
+      // If the link breaks, its sender goes on from here. The mailbox gives each piece once anyway.
+      const isFromPeer = from !== this.port.config.replicaId;
+      if (isFromPeer) runtime.driver.setPresenceField(wantsCheckpointField, { [from]: pieces.length });
+      return;
+    }
     this.#isAdopting = true;
     try {
       const refusal = await startFrom(this.#context, this, signed, unverified => {
@@ -355,6 +361,7 @@ export class LongHistory implements History {
         this.summary.building = undefined;
       });
       if (refusal !== undefined) this.port.refuse(`checkpoint: ${refusal}`, from);
+      if (runtime.wantsCheckpoint) runtime.driver.setPresenceField(wantsCheckpointField, {});
     } finally {
       this.#isAdopting = false;
       this.#pieces.clear();

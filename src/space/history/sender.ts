@@ -2,6 +2,7 @@
  * Answers requests for history. A stored pack (compressed run of batches) is sent as it is, so a newcomer
  * costs us almost nothing.
  */
+import type { ReplicaId } from '../../base/ids.ts';
 import { inMessages } from '../../replica/peers/answers.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import { encodeSyncMessage } from '../../sync/messages.ts';
@@ -11,6 +12,9 @@ import type { Context } from './context.ts';
 
 /** Answers to one peer that may wait for the disk: twice as many as it asks for ahead. */
 const waitingMax = 16;
+/** Checkpoints that are kept for joiners, each of up to 6 MB, and for how long after a joiner's last link began. */
+const checkpointsMax = 4;
+const checkpointKeptMs = 10 * 60_000;
 
 interface Answer {
   readonly link: Link;
@@ -22,10 +26,15 @@ export class Sender {
   readonly #context: Context;
   readonly #queue: Answer[] = [];
   /** A pack reaches into the next answers, which need not send it again. */
-  readonly #progress = new WeakMap<Link, { readonly sent: Set<string>; last: number; atMs: number }>();
+  readonly #progress = new WeakMap<Link, { readonly sent: Set<string>; last: number }>();
 
   /** Each link gets one checkpoint at most. */
   readonly #offered = new WeakSet<Link>();
+  /** By joiner: the checkpoint that it was last sent. */
+  readonly #checkpoints = new Map<
+    ReplicaId,
+    { readonly pieces: Uint8Array[]; readonly cancelExpiry: () => void }
+  >();
 
   constructor(context: Context) {
     this.#context = context;
@@ -48,10 +57,7 @@ export class Sender {
     if (!port.links().includes(answer.link)) return true;
     const { link, logIndexes } = answer;
     const { unverified, unit } = this.#context.state;
-    if (link.hasPast && port.wantsCheckpoint(link) && link.clock.behind >= unit && !this.#offered.has(link)) {
-      this.#offered.add(link);
-      this.#send(link, await this.#context.state.share());
-    }
+    if (link.hasPast && link.clock.behind >= unit) await this.#offerCheckpoint(link);
     const held = unverified
       ? { ...answer, logIndexes: logIndexes.filter(logIndex => !unverified.has(logIndex)) }
       : answer;
@@ -59,6 +65,22 @@ export class Sender {
     if (isSent && held.logIndexes.length === logIndexes.length) answer.given();
     this.#context.flush();
     return true;
+  }
+
+  /** A joiner whose link has broken gets the rest of the same checkpoint, although the log may have grown since. */
+  async #offerCheckpoint(link: Link): Promise<void> {
+    const { state, runtime } = this.#context;
+    const { peer } = link;
+    const count = state.port.checkpointPiecesOf(link);
+    if (peer === undefined || count === undefined || this.#offered.has(link)) return;
+    this.#offered.add(link);
+    const earlier = this.#checkpoints.get(peer);
+    const pieces = earlier?.pieces ?? (await state.share());
+    this.#send(link, pieces.slice(earlier === undefined ? 0 : count));
+    earlier?.cancelExpiry();
+    if (pieces.length === 0 || (earlier === undefined && this.#checkpoints.size >= checkpointsMax)) return;
+    const cancelExpiry = runtime.jobs.after(checkpointKeptMs, () => this.#checkpoints.delete(peer));
+    this.#checkpoints.set(peer, { pieces, cancelExpiry });
   }
 
   async #sendPacked({ link, logIndexes }: Answer): Promise<boolean> {
@@ -109,13 +131,12 @@ export class Sender {
     return missing === 0;
   }
 
-  /** Begins anew if the peer asks for something again, or after a pause. */
+  /** Begins anew if the peer asks for something again. */
   #sentOn(link: Link, logIndexes: readonly number[]): Set<string> {
-    const [before, atMs] = [this.#progress.get(link), this.#context.nowMs];
-    const goesOn =
-      before !== undefined && (logIndexes[0] ?? Infinity) > before.last && atMs - before.atMs < 3000;
+    const before = this.#progress.get(link);
+    const goesOn = before !== undefined && (logIndexes[0] ?? Infinity) > before.last;
     const sent = goesOn ? before.sent : new Set<string>();
-    this.#progress.set(link, { sent, last: logIndexes.at(-1) ?? Infinity, atMs });
+    this.#progress.set(link, { sent, last: logIndexes.at(-1) ?? Infinity });
     return sent;
   }
 

@@ -156,12 +156,9 @@ export class Signatures {
     const last = (run.at(-1) as Batch).id;
     this.#asked = { link, last };
     context.send(link, encodeMessage({ last, count: run.length }));
-    await within(
-      context.runtime.platform,
-      answerWithinMs,
-      context.runtime.driver,
-      () => this.#asked?.answer !== undefined,
-    );
+    const isAnswered = (): boolean => this.#asked?.answer !== undefined;
+    do await within(context.runtime.platform, answerWithinMs, context.runtime.driver, isAnswered);
+    while (!isAnswered() && context.isOpen && context.nowMs < link.busyUntilMs);
     const { answer } = this.#asked;
     this.#asked = undefined;
     return answer;

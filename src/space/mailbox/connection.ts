@@ -1,11 +1,12 @@
 /**
  * Which server hosts the space's mailboxes, and the settings that it has reported. It survives key rotations.
  */
-import { RoundTripEstimate } from '../../base/deadlines.ts';
 import { mailboxKeptDays } from '../../base/limits.ts';
+import { roundTripTo } from '../../net/webrtc/server-round-trips.ts';
 import { HostClient } from '../../services/mailbox/host-client.ts';
 import type { Request } from '../../services/mailbox/messages.ts';
 import type { MailboxFailure, Reply } from '../../services/mailbox/ports.ts';
+import { Transfers, type Send } from '../../services/mailbox/transfers.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { MailboxNotes } from './notes.ts';
@@ -27,16 +28,27 @@ export class MailboxConnection {
   expires = false;
   /** The host's limit for one mailbox, if it has reported one. */
   bytesMax: number | undefined;
-  readonly roundTrip = new RoundTripEstimate();
   readonly #runtime: SpaceRuntime;
   readonly #isCutOff: () => boolean;
   /** By server. */
-  readonly #clients = new Map<string, HostClient>();
+  readonly #hosts = new Map<string, { readonly client: HostClient; readonly transfers: Transfers }>();
   #loaded: { readonly adapter: MailboxAdapter; readonly notes: MailboxNotes } | undefined;
 
   constructor(runtime: SpaceRuntime, isCutOff: () => boolean) {
     this.#runtime = runtime;
     this.#isCutOff = isCutOff;
+  }
+
+  get roundTripMs(): number {
+    return Math.max(0, ...Array.from(this.#hosts.values(), ({ transfers }) => transfers.roundTrip.ms));
+  }
+  /** Bytes of parts that have got through so far. */
+  get movedBytes(): number {
+    return [...this.#hosts.values()].reduce((sum, { transfers }) => sum + transfers.movedBytes, 0);
+  }
+  /** A new socket to this server has opened. */
+  reconnected(server: string): void {
+    this.#hosts.get(server)?.transfers.reconnected();
   }
 
   async load(): Promise<{ readonly adapter: MailboxAdapter; readonly notes: MailboxNotes }> {
@@ -49,16 +61,16 @@ export class MailboxConnection {
   async request(server: string | undefined, request: Request, signal: AbortSignal): Promise<Reply> {
     const { adapter } = await this.load();
     if (server === undefined) return unreachable;
-    const client = this.#clients.get(server) ?? new HostClient(nobleCrypto);
-    this.#clients.set(server, client);
-    const send = (sent: Request) =>
-      signal.aborted || this.#isCutOff() ? unreachable : adapter.request(server, sent, signal);
     const { clock } = this.#runtime.platform;
-    const sentMs = clock.monotonicMs();
-    const reply = await run(client.request(request, send));
-    // A reply with parts would measure the bandwidth, not the latency.
-    if (reply.type === 'parts' && reply.parts.every(({ bytes }) => bytes === undefined))
-      this.roundTrip.sample(clock.monotonicMs() - sentMs);
+    const line = { nowMs: () => clock.monotonicMs(), roundTripMs: () => roundTripTo(server).ms };
+    const { client, transfers } = this.#hosts.get(server) ?? {
+      client: new HostClient(nobleCrypto),
+      transfers: new Transfers(nobleCrypto, line),
+    };
+    this.#hosts.set(server, { client, transfers });
+    const send: Send = (sent, silenceMs) =>
+      signal.aborted || this.#isCutOff() ? unreachable : adapter.request(server, sent, signal, silenceMs);
+    const reply = await run(client.request(request, sent => run(transfers.request(sent, send))));
     if ('bytesMax' in reply) this.bytesMax = reply.bytesMax;
     if ('keptDays' in reply) this.keptDays = reply.keptDays ?? this.keptDays;
     if ('expires' in reply) this.expires = reply.expires ?? this.expires;

@@ -53,6 +53,7 @@ export class KeyExchange {
   isFetched = false;
   /** Undefined until the first round has loaded the adapter and the notes. */
   opened: Opened | undefined;
+  onTransferBroken = (): void => undefined;
   readonly #context: MailboxContext;
   /** See `doubt`. */
   #isInDoubt = true;
@@ -133,14 +134,15 @@ export class KeyExchange {
     return failure === undefined;
   }
 
-  /** True if another step is due soon. */
-  async archive(): Promise<boolean> {
+  /** True if another step is due soon. It stops between two parts once it `mustYield`. */
+  async archive(mustYield: () => boolean): Promise<boolean> {
     const { setting } = this.#context;
     const isIdle = this.outcome.type === 'done' && this.holdsAll && setting.isOn && setting.mayPut;
     if (!isIdle || this.opened === undefined) return false;
     const { exchange, readers } = this.opened;
     return (
-      (await this.#run(exchange.archive.step())) || (readers !== undefined && this.#run(readers.archive()))
+      (await this.#run(exchange.archive.step(mustYield))) ||
+      (readers !== undefined && this.#run(readers.archive()))
     );
   }
 
@@ -335,6 +337,7 @@ export class KeyExchange {
       {
         jobs,
         changed,
+        broken: () => this.onTransferBroken(),
         source: options.files,
         isOn: () => setting.isOn && replica.isOnline,
         earlier: () => handover.earlierKeys,

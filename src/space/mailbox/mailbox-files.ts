@@ -42,6 +42,8 @@ interface Owner {
   /** The mailbox is on, and the device is online. */
   isOn(): boolean;
   changed(): void;
+  /** The line has broken during a transfer. The next `refresh` resumes it. */
+  broken(): void;
   /** The keys of earlier mailboxes, the latest first. */
   earlier(): readonly MailboxKeys[];
 }
@@ -260,6 +262,7 @@ export class MailboxFiles {
         this.failure = attempt.ok ? attempt.value : 'unreachable';
         this.localError = attempt.ok ? undefined : errorMessage(attempt.error);
         this.#working = undefined;
+        if (attempt.ok && attempt.value === 'unreachable') this.#owner.broken();
         changed();
       });
   }
@@ -353,6 +356,7 @@ export class MailboxFiles {
     if (missing.length === 0) this.#retryAtMs.set(id, this.#nowMs + retryMs);
     for (const [index, part] of missing) {
       const encrypted = fetched.get(part);
+      if (encrypted === undefined && fetched.size > 0) continue;
       if (encrypted === undefined) return from.listed.has(part) ? 'unreachable' : undefined;
       const piece = await this.#ports
         .cipher('decrypt', from.keyOf(id, index), encrypted)

@@ -13,8 +13,8 @@ import { TransientFailure } from '../runtime/failures.ts';
 export interface MailboxAdapter extends NotesAdapter, Pick<MailboxPorts, 'verify' | 'encrypt' | 'open'> {
   /** AES-GCM for a key that is used for one plaintext only. Decrypting rejects if a byte has changed. */
   cipher(operation: 'encrypt' | 'decrypt', key: Uint8Array, bytes: Uint8Array): Promise<Uint8Array>;
-  /** `server`: the address of its signaling socket. Never rejects. */
-  request(server: string, request: Request, signal: AbortSignal): Promise<Reply>;
+  /** `server`: the address of its signaling socket. `silenceMs`: as in `Send`. Never rejects. */
+  request(server: string, request: Request, signal: AbortSignal, silenceMs?: () => number): Promise<Reply>;
   /** It loads with the adapter, which is all that a space without the mailbox service needs. */
   readonly readAccessLists: typeof readAccessLists;
 }

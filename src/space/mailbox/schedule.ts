@@ -1,4 +1,5 @@
 /** Decides when the mailbox of one key is fetched from and uploaded to. docs/keeping-safe.md has the table. */
+import type { TransportEvent } from '../../net/transport.ts';
 import type { Announcement } from '../../services/mailbox/announcements.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 import { RecurringJob } from '../runtime/jobs.ts';
@@ -24,6 +25,8 @@ const pollMs = { quick: 15_000, slow: 60_000 };
 const announcedMs = 500;
 /** Between two steps of archiving, so that the page and the connection get a pause. */
 const archiveRestMs = 500;
+/** After a file's transfer has broken. */
+const resumeMs = 2000;
 /** A longer gap between two ticks means that the device has slept. */
 const sleptMs = 30_000;
 
@@ -41,6 +44,8 @@ export class MailboxSchedule {
   #watch: MailboxWatch | undefined;
   /** By the wall clock: the monotonic one, and with it every timer, may stop during sleep. */
   #tickedMs = Infinity;
+  /** The signaling servers were lost, and none has answered since. */
+  #isInOutage = false;
   /** As of the replica's last step. */
   #seen: ReturnType<typeof factsOf>;
 
@@ -49,6 +54,7 @@ export class MailboxSchedule {
     this.#exchange = exchange;
     this.#quietMs = context.runtime.platform.host.traits().isMobile ? mobileQuietMs : quietMs;
     this.#seen = factsOf(context);
+    exchange.onTransferBroken = () => this.job.runWithin(resumeMs);
     this.job = new RecurringJob(context.jobs, 'exchanging with the mailbox', () => this.#round());
     void this.job.run();
   }
@@ -101,6 +107,22 @@ export class MailboxSchedule {
     void this.job.run();
   }
 
+  /**
+   * The signaling socket notices an outage and its end within seconds, so the mailbox follows it. In between it has no
+   * socket of its own, which a browser would make the other one wait for.
+   */
+  onTransportEvent(event: TransportEvent): void {
+    if (event.type === 'joining') this.#context.connection.reconnected(event.server);
+    if (event.type !== 'signaling') return;
+    const wasInOutage = this.#isInOutage;
+    this.#isInOutage = event.state === 'unreachable';
+    if (this.#isInOutage) this.#unwatch();
+    if (!wasInOutage || event.state !== 'connected') return;
+    // A joiner does not know yet that the space has a mailbox.
+    if (this.#context.setting.isOn || this.#exchange.failure !== undefined) void this.job.run();
+    this.#exchange.doubt();
+  }
+
   #unwatch(): void {
     this.#watch?.close();
     this.#watch = undefined;
@@ -126,7 +148,9 @@ export class MailboxSchedule {
   async #round(): Promise<void> {
     const { connection, replica, setting } = this.#context;
     const exchange = this.#exchange;
+    const { movedBytes } = connection;
     await exchange.round(() => (this.#pending = { type: 'none' }));
+    if (connection.movedBytes > movedBytes) this.job.progressed();
     this.#updateWatch();
     // Coming back online starts a round, and so does switching it on.
     if (!replica.isOnline || (connection.isOffered === false && !setting.isOn)) return;
@@ -137,7 +161,8 @@ export class MailboxSchedule {
     this.job.runIn(this.#pending.type === 'none' ? this.#pollMs : this.#pauseMs(this.#pending));
     // Nobody waits for it, so it gives way to the next round.
     void this.job.between('archiving in the mailbox', async () => {
-      if (!this.job.isQueued && (await exchange.archive())) this.job.runIn(archiveRestMs);
+      if (!this.job.isQueued && (await exchange.archive(() => this.job.isQueued)))
+        this.job.runIn(archiveRestMs);
     });
   }
 
@@ -156,7 +181,7 @@ export class MailboxSchedule {
     const expectsParts = setting.isOn || (this.#isAwaited && !runtime.locks.state.isFounder);
     const isWanted =
       expectsParts && replica.isOnline && !options.isUnattended && this.#exchange.failure !== 'locked';
-    const server = isWanted ? connection.fetchedFrom : undefined;
+    const server = isWanted && !this.#isInOutage ? connection.fetchedFrom : undefined;
     if (server === this.#watch?.server) return;
     this.#unwatch();
     if (server === undefined) return;

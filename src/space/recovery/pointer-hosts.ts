@@ -82,7 +82,11 @@ export class PointerHosts {
   ): Promise<MailboxFailure | undefined> {
     this.keptDays = keptDays;
     const wallMs = this.#context.platform.clock.wallMs();
-    const marking: MailboxPorts = { ...ports, request: sent => ports.request({ ...sent, isPointer: true }) };
+    const marking: MailboxPorts = {
+      ...ports,
+      request: sent =>
+        ports.request(sent.type === 'fetch' || sent.type === 'put' ? { ...sent, isPointer: true } : sent),
+    };
     for (const [pointer, { key, anchor }] of this.#pointers) {
       const isFresh = Math.abs(wallMs - (this.#depositedMs.get(pointer) ?? 0)) < refreshMs;
       if (!ready.has(pointer) || (isFresh && !this.#isInDoubt)) continue;

@@ -144,6 +144,11 @@ export class RecurringJob {
     return this.#next;
   }
 
+  /** The run under way has got further. If it fails all the same, the backoff begins anew. */
+  progressed(): void {
+    this.#failures = 0;
+  }
+
   /** Replaces the timer. */
   runIn(ms: number): void {
     this.#clearTimer();

@@ -102,7 +102,8 @@ export class PlatformDriver extends ReplicaDriver {
 
   #onTransportEvent(event: TransportEvent): void {
     const { turns } = this.#platform.scheduler;
-    if (event.type === 'drained' || (event.type === 'message' && isFileMessage(event.bytes))) return;
+    if (event.type === 'drained' || event.type === 'joining') return;
+    if (event.type === 'message' && isFileMessage(event.bytes)) return;
     // Heartbeats must not wait: late ones look like a slow line.
     if (turns && event.type === 'message' && event.lane === 'data') turns.soon(() => this.step(event));
     else {
@@ -115,7 +116,7 @@ export class PlatformDriver extends ReplicaDriver {
   #wakeAt(monotonicMs: number): void {
     const { clock, after, scheduler } = this.#platform;
     const nowMs = clock.monotonicMs();
-    const inMs = Math.ceil(monotonicMs - nowMs);
+    const inMs = Math.max(0, Math.ceil(monotonicMs - nowMs));
     this.#cancelTimer?.();
     this.#wakeAtMs = monotonicMs;
     if (scheduler.setSlowTicks === undefined || inMs <= nearMs || nowMs - this.#tickMs > tickLateMs)

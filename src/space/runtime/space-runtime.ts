@@ -293,7 +293,7 @@ export class SpaceRuntime {
     driver.open(this.#profile);
     driver.setAway(!host.isVisible());
     driver.setProtected(this.#isProtected);
-    if (this.wantsCheckpoint) driver.setPresenceField(wantsCheckpointField, true);
+    if (this.wantsCheckpoint) driver.setPresenceField(wantsCheckpointField, {});
     network.enter({
       keys,
       session: this.#config.session,
@@ -302,7 +302,7 @@ export class SpaceRuntime {
         ...{ crypto: nobleCrypto, spaceId, topic, authentication, ...this.#config.device },
         tabIndex: disk.tabIndex,
         incarnation: replica.incarnation,
-        sign: message => locks.signHandshake(message),
+        sign: (message, theirKey) => locks.signHandshake(message, theirKey),
       },
       onNote: (from, text) => locks.onNote(from, text),
       onNetworkReady: Peers => driver.attachNetwork(Peers),

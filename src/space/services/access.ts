@@ -4,6 +4,7 @@
  * for an unrestricted space.
  */
 import { checkKnown, checkLength } from '../../base/arguments.ts';
+import { equalBytes } from '../../base/bytes.ts';
 import { nameLengthMax } from '../../base/limits.ts';
 import { Listeners } from '../../base/listeners.ts';
 import { encodeLinkFragment } from '../../base/space-keys.ts';
@@ -48,6 +49,7 @@ export class AccessService implements Locks, Service {
     this.#options = options;
     this.check = new AccessCheck(runtime, () => this.#subscribers.notify());
     runtime.platform.network.mesh.subscribe(event => {
+      if (event.type === 'joining') this.check.joining(event.server);
       if (event.type === 'met' && event.isMet) void this.check.run();
       if (event.type === 'signaling' && event.state === 'unreachable') this.check.forget();
     });
@@ -182,14 +184,18 @@ export class AccessService implements Locks, Service {
     await this.#handedOver;
     await this.reread();
   }
-  /** As `SpaceAccess.settled`. No link's handshake completes before it resolves. */
+  /** As `SpaceAccess.settled`. It waits for no server. */
   async settled(): Promise<void> {
-    await this.check.run();
     await this.current();
     await this.loaded?.settled();
   }
-  /** Rejects on a device that knows it was removed: absent members must not build on its edits (LOCK22). */
-  async signHandshake(message: Uint8Array): Promise<Uint8Array> {
+  /**
+   * Rejects on a device that knows it was removed: absent members must not build on its edits (LOCK22). Another tab
+   * of this device has the same disk, so its link does not wait for the mailbox's access lists.
+   */
+  async signHandshake(message: Uint8Array, theirKey?: Uint8Array): Promise<Uint8Array> {
+    if (theirKey === undefined || !equalBytes(theirKey, this.#runtime.platform.device.deviceKey))
+      await this.check.run();
     await this.settled();
     if (this.loaded?.isShutOut === true) throw new Error('this device was removed from the space');
     if (this.loaded?.isPaused === true) throw new Error('an admin’s offer has to be answered first');
@@ -250,12 +256,10 @@ export class AccessService implements Locks, Service {
   /** The driver has a new replica, which has not started yet. */
   resume(): void {
     this.erasure?.resume();
-    this.check.forget();
+    this.check.restart();
     this.loaded?.resume(this.#runtime.credentials);
   }
   setOnline(online: boolean): void {
-    // The replica goes online after this call.
-    if (online && !this.#isOnline) queueMicrotask(() => void this.check.run());
     if (!online) this.check.forget();
     this.#isOnline = online;
     this.loaded?.setOnline(online);

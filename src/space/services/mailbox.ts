@@ -80,8 +80,14 @@ export class MailboxService implements Mailbox, Service {
       wasPaused = isPaused;
     };
     const stepped = (): void => this.#session.schedule.stepped(this.#status.isOn);
-    for (const unsubscribe of [runtime.driver.subscribe(stepped), runtime.locks.subscribe(resumeAfterOffer)])
-      this.#closing.signal.addEventListener('abort', unsubscribe);
+    const subscriptions = [
+      runtime.driver.subscribe(stepped),
+      runtime.locks.subscribe(resumeAfterOffer),
+      runtime.platform.network.mesh.subscribe(event => {
+        if (!this.#isClosed) this.#session.schedule.onTransportEvent(event);
+      }),
+    ];
+    for (const unsubscribe of subscriptions) this.#closing.signal.addEventListener('abort', unsubscribe);
     runtime.use(this);
   }
 
@@ -99,7 +105,7 @@ export class MailboxService implements Mailbox, Service {
   }
   /** @internal It does not double: the requests go on, and their late answers lengthen it. */
   get catchUpMs(): number {
-    return deadlineMs(catchUpDeadline, this.#shared.connection.roundTrip.ms);
+    return deadlineMs(catchUpDeadline, this.#shared.connection.roundTripMs);
   }
   /** The ids of the mailbox's parts, as last listed. */
   get partIds(): string[] {

@@ -9,7 +9,7 @@ afterEach(() => {
 
 test.each([
   [50_000, { type: 'parts', parts: [] }],
-  [70_000, { type: 'refused', reason: 'unreachable' }],
+  [70_000, { type: 'refused', reason: 'unreachable', arrived: new Uint8Array(), wasSilent: true }],
 ])('a request ends only if nothing arrives for a minute: a byte every %i ms', async (gapMs, expected) => {
   vi.useFakeTimers();
   const bytes = [...encodeAnswer({ type: 'parts', parts: [] })];

@@ -17,8 +17,9 @@ import type { MailboxFailure, Reply } from '../../services/mailbox/ports.ts';
 
 export type Fetch = (url: URL, init: RequestInit) => Promise<Response>;
 
-/** A request ends if nothing arrives for this long. A page of parts takes minutes on a slow connection. */
+/** By default, a request ends if nothing arrives for this long. */
 const stallMs = 60_000;
+const watchEveryMs = 250;
 /** A browser lets a request outlive its page only if it is shorter than 64 KiB. */
 const keepaliveBytesMax = 60_000;
 
@@ -32,28 +33,40 @@ function failureOf({ status, headers }: Response): MailboxFailure {
   return status === 200 || status >= 500 || status === 408 ? 'unreachable' : 'not-offered';
 }
 
-/** `server`: the address of its signaling socket. */
+/** `server`: the address of its signaling socket. `silenceMs`: as in `Send` of transfers.ts. */
 export async function requestOf(
   server: string,
   request: Request,
   closing: AbortSignal,
   send: Fetch = fetch,
+  silenceMs = (): number => stallMs,
 ): Promise<Reply> {
   const body = encodeRequest(request);
   const keepalive = request.type === 'put' && body.length < keepaliveBytesMax;
   const stop = new AbortController();
   const abort = (): void => stop.abort();
-  let timer = setTimeout(abort, stallMs);
-  const progressed = (): void => {
-    clearTimeout(timer);
-    timer = setTimeout(abort, stallMs);
-  };
+  const chunks: Uint8Array[] = [];
+  // It counts ticks, so the time in which the page was frozen or busy is no silence.
+  let silentMs = 0;
+  const timer = setInterval(() => {
+    silentMs += watchEveryMs;
+    if (silentMs >= silenceMs()) abort();
+  }, watchEveryMs);
   if (!keepalive) closing.addEventListener('abort', abort);
   try {
     const url = new URL(mailboxPath, server.replace(/^ws/, 'http'));
     const { signal } = stop;
     const response = await send(url, { method: 'POST', body, keepalive, redirect: 'error', signal });
-    const answer = decodeAnswer(await bodyOf(response, progressed));
+    const reader = response.body?.getReader();
+    for (let length = 0; length <= answerBytesMax;) {
+      silentMs = 0;
+      const chunk = (await reader?.read())?.value;
+      if (chunk === undefined) break;
+      chunks.push(chunk);
+      length += chunk.length;
+    }
+    await reader?.cancel();
+    const answer = decodeAnswer(concatBytes(...chunks));
     const bytesMax = parseInt(response.headers.get(limitHeader) ?? '', 10);
     const fileBytesMax = parseInt(response.headers.get(fileLimitHeader) ?? '', 10);
     const keptDays = parseFloat(response.headers.get(keptDaysHeader) ?? '');
@@ -66,24 +79,14 @@ export async function requestOf(
         }
       : { type: 'refused', reason: failureOf(response) };
   } catch {
-    return { type: 'refused', reason: 'unreachable' };
+    return {
+      type: 'refused',
+      reason: 'unreachable',
+      arrived: concatBytes(...chunks),
+      wasSilent: stop.signal.aborted,
+    };
   } finally {
-    clearTimeout(timer);
+    clearInterval(timer);
     closing.removeEventListener('abort', abort);
   }
-}
-
-/** Empty if it is longer than any answer. */
-async function bodyOf({ body }: Response, progressed: () => void): Promise<Uint8Array> {
-  const reader = body?.getReader();
-  const chunks: Uint8Array[] = [];
-  for (let length = 0; length <= answerBytesMax;) {
-    const chunk = (await reader?.read())?.value;
-    if (chunk === undefined) return concatBytes(...chunks);
-    progressed();
-    chunks.push(chunk);
-    length += chunk.length;
-  }
-  await reader?.cancel();
-  return new Uint8Array();
 }

@@ -14,7 +14,7 @@ export function webMailbox(notes: MailboxAdapter['notes'], send?: Fetch): Mailbo
   return {
     readAccessLists,
     notes,
-    request: (server, request, closing) => requestOf(server, request, closing, send),
+    request: (server, request, closing, silenceMs) => requestOf(server, request, closing, send, silenceMs),
     verify: (publicKey, message, signature) => verifier.verify(publicKey, message, signature),
     encrypt: (key, backup) => encryptBackup(nobleCrypto, key, backup),
     open: async (key, file) => {

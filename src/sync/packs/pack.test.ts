@@ -7,6 +7,7 @@ import type { BatchId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts'
 import { batchBodyBytesMax, counterMax, packInflatedBytesMax } from '../../base/limits.ts';
 import { decodeBatch, encodeUnsigned, isSigned, type Batch } from '../batch.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
+import { SeededRandom } from '../../base/random.ts';
 import { columnsOf, writeColumn } from './columns.ts';
 import { countFitting, decodePack, encodePack, proofsIn } from './pack.ts';
 
@@ -182,9 +183,14 @@ test('[PACK1] a pack that inflates past the limit is refused, whatever it declar
     ok: false,
     reason: 'inflates past the limit',
   });
-  expect(accepted(encodePack(nobleCrypto, wide.slice(0, countFitting(wide))).bytes).length).toBeGreaterThan(
-    1000,
-  );
+});
+
+test('[PACK1] a new pack ends at about 60 kB, also of content that does not compress', () => {
+  const random = new SeededRandom('packs');
+  const batches = typing(80, () => Uint8Array.from({ length: 1000 }, () => random.below(256)));
+  const { bytes } = encodePack(nobleCrypto, batches.slice(0, countFitting(batches)));
+  expect(accepted(bytes).length).toBeGreaterThan(55);
+  expect(bytes.length).toBeLessThan(64_000);
 });
 
 test('a keystroke takes less than three bytes', { tags: 'rest' }, () => {

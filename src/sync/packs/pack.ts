@@ -26,6 +26,7 @@ import {
   packBatchesMax,
   packInflatedBytesMax,
   packRunsMax,
+  transferBytesTarget,
 } from '../../base/limits.ts';
 import type { Crypto } from '../../base/ports.ts';
 import {
@@ -74,15 +75,23 @@ export function proofsIn(batches: readonly Batch[]): Batch[] {
   );
 }
 
+const contentBytesOf = ({ body, bytes }: Batch): number =>
+  body.type === 'operations'
+    ? body.sections.reduce((sum, { operations }) => sum + operations.length, 0)
+    : bytes.length;
+
 /** How many of the first `batches` fit into one pack. 0 if the first is too large for any. */
 export function countFitting(batches: readonly Batch[]): number {
   const lastOf = new Map<ReplicaId, Batch>();
-  let [bytes, runs] = [0, 0];
+  let [bytes, contentBytes, runs] = [0, 0, 0];
   const end = batches.findIndex((batch, at) => {
     const last = lastOf.get(batch.replicaId);
     lastOf.set(batch.replicaId, batch);
     if (last === undefined || !continues(last, batch)) runs++;
     bytes += batch.bytes.length;
+    // Headers and signatures shrink to a few bytes. Content may not shrink at all.
+    contentBytes += contentBytesOf(batch);
+    if (at > 0 && contentBytes > transferBytesTarget) return true;
     // In the worst case, columns are a little longer than their batches.
     return at === packBatchesMax || runs > packRunsMax || bytes > 0.9 * packInflatedBytesMax;
   });

@@ -124,7 +124,8 @@ export class Durability implements SyncChecker<CheckedReplica> {
     const { ledger } = this.#world;
     const peek = new Peek(bytes);
     peek.at = 1;
-    for (let left = bytes[0] === codeOf.push ? 1 : peek.varUint(); left > 0; left--) {
+    // The byte 0 ends a message of batches.
+    while (peek.at < bytes.length - 1) {
       const length = peek.varUint();
       const at = peek.at;
       const log = ledger.logIn(bytes, at + replicaAt);

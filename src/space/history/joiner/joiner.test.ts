@@ -5,6 +5,9 @@ import { interruptions, lies, runArrival, type Arrival } from '../../../sim/year
 import { VirtualDevice } from '../../../sim/year/device.ts';
 import { nobleCrypto } from '../../../base/crypto.ts';
 import type { BatchId } from '../../../base/ids.ts';
+import { SeededRandom } from '../../../base/random.ts';
+import { checkpointMessage } from '../../../replica/history/history.ts';
+import { decodeSyncMessage } from '../../../sync/messages.ts';
 import { copyLog } from '../../backup/copy-log.ts';
 import { until } from '../../until.ts';
 import { reopen, Scene } from '../scene.testing.ts';
@@ -83,6 +86,37 @@ story(
     expect((await copyLog(runtime)).missing).toBe(0);
   },
 );
+
+story('[START1] a checkpoint resumes after its link has broken', [], async (scene, guest) => {
+  const { ana } = scene;
+  const random = new SeededRandom('text');
+  for (let paste = 0; paste < 8; paste++)
+    ana.append(Array.from({ length: 30_000 }, () => String.fromCharCode(48 + random.below(64))).join(''));
+  await scene.settle(5000);
+  const port = ana.runtime.replica.historyPort;
+  const send = port.send.bind(port);
+  const numbers: number[] = [];
+  let isBroken = false;
+  vi.spyOn(port, 'send').mockImplementation((link, bytes) => {
+    const read = decodeSyncMessage(bytes);
+    const [item] = read.ok && read.value.type === 'batches' ? read.value.batches : [];
+    if (isBroken) return;
+    send(link, bytes);
+    if (item?.[0] === checkpointMessage) isBroken = numbers.push(item[1]!) === 2;
+  });
+  await guest.open();
+  await scene.settle(1000);
+  scene.isolate('Ana', 'Bo');
+  ana.append('later');
+  await scene.settle(1000);
+  expect(numbers).toEqual([0, 1]);
+  isBroken = false;
+  scene.isolate();
+  await scene.settle();
+  expect(numbers).toEqual([0, 1, 2, 3]);
+  expect([guest.page.text(), guest.runtime.replica.verification.type]).toEqual([ana.page.text(), 'verified']);
+  expect([...guest.runtime.replica.refusals.entries()]).toEqual([]);
+});
 
 /** The guest receives Ana's certificate, then her checkpoint, writes, and gets no history. Returns its text. */
 async function writeOnEarlyCertificate(scene: Scene, guest: VirtualDevice): Promise<string> {

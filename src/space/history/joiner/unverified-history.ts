@@ -128,11 +128,15 @@ export class UnverifiedHistory {
   /** Called when the disk has more of the history. */
   stored(): void {
     this.#isDue = true;
+    this.#renewRequest();
   }
   answerEnded(link: Link): void {
     if (this.#asked?.link !== link) return;
     this.#asked.left--;
-    this.#asked.atMs = this.#port.config.clock.monotonicMs();
+    this.#renewRequest();
+  }
+  #renewRequest(): void {
+    if (this.#asked !== undefined) this.#asked.atMs = this.#port.config.clock.monotonicMs();
   }
 
   /** Called after every step of the replica. */
@@ -141,7 +145,8 @@ export class UnverifiedHistory {
     const isLong = ({ clock }: Link): boolean =>
       this.#port.log.delivered.length - clock.behind >= context.state.unit;
     if (!this.#port.links().some(isLong)) this.#unhelpedSinceMs = nowMs;
-    if (nowMs - this.#unhelpedSinceMs > givenUpAfterMs && this.#needs !== undefined) {
+    const isComing = nowMs < (this.#asked?.link.busyUntilMs ?? nowMs);
+    if (nowMs - this.#unhelpedSinceMs > givenUpAfterMs && this.#needs !== undefined && !isComing) {
       this.#verdict = { type: 'other-history' };
       this.#isDue = true;
     }
@@ -168,12 +173,11 @@ export class UnverifiedHistory {
     const links = this.#port.links().sort((a, b) => a.clock.behind - b.clock.behind);
     if (asked === undefined || !links.includes(asked.link)) return links[0];
     if (asked.left <= 0 && this.#done > asked.done) return asked.link;
-    return nowMs - asked.atMs > requestTimeoutMs
+    return nowMs - asked.atMs > requestTimeoutMs && nowMs >= asked.link.busyUntilMs
       ? links[(links.indexOf(asked.link) + 1) % links.length]
       : undefined;
   }
 
-  /** Uses a request that every version understands. */
   #ask(context: Context): void {
     const link = this.#nextSource(context.nowMs);
     const { log } = this.#port;
@@ -193,6 +197,7 @@ export class UnverifiedHistory {
   async ingestPack(context: Context, bytes: Uint8Array): Promise<boolean> {
     const { config, devices } = this.#port;
     const { directory } = context.state.log;
+    this.#renewRequest();
     const { key = '', proofs = [] } =
       (await this.#call(context, verifier => verifier.outline(bytes)).catch(ignoreExpected)) ?? {};
     const isWithin = rangesOf(key).every(

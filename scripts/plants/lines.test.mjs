@@ -1,0 +1,5 @@
+import { linePlants } from './lines.mjs';
+import { testFit, testScenario } from './suite.mjs';
+
+testFit(linePlants);
+testScenario('lines', 1);

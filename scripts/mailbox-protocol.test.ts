@@ -106,7 +106,7 @@ test('[MAIL25] a socket is notified of uploads to its mailbox, and of no others'
     .toEqual([watchingText, encodeAnnouncement({ id: uploader.idOf(bytes), label })]);
 });
 
-test.each(['', '?protocol=1', '?protocol=3'])(
+test.each(['', '?protocol=2', '?protocol=4'])(
   '[MAIL29] a request to /mailbox%s is refused with the host’s version',
   async query => {
     const { port } = await start();
@@ -114,12 +114,12 @@ test.each(['', '?protocol=1', '?protocol=3'])(
       method: 'POST',
       body: 'x',
     });
-    expect([status, headers.get('peerloom-protocol')]).toEqual([503, '2']);
+    expect([status, headers.get('peerloom-protocol')]).toEqual([503, '3']);
   },
 );
 
 test.each([
-  ['3', 'must-update'],
+  ['4', 'must-update'],
   ['1', 'server-outdated'],
 ])('[MAIL29] a client whom a host of version %s refuses says %s', async (version, reason) => {
   const refuse = () =>

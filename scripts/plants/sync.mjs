@@ -119,7 +119,7 @@ export const plants = [
     'a request that nobody answers is waited for for ever',
     'src/replica/peers/requests.ts',
     [
-      'if (this.#request === undefined || nowMs - this.#request.touchedMs <= this.#timeoutMs) return;',
+      'if (nowMs - touchedMs <= this.#timeoutMsOf(link) || nowMs < (link?.busyUntilMs ?? nowMs)) return;',
       'if (nowMs >= 0) return;',
     ],
   ),

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { releasedFragment, releasedPath } from '../../e2e/released/unpack.ts';
 import { nobleCrypto } from '../base/crypto.ts';
 import { deviceIdOf } from '../base/ids.ts';
+import { protocolVersion } from '../base/protocol-version.ts';
 import { nodePlatform } from '../net/node-webrtc/node-platform.ts';
 import { openEnd } from '../net/webrtc/mesh-end.testing.ts';
 import { newIdentity } from '../net/webrtc/space.testing.ts';
@@ -40,7 +41,7 @@ function warnings(): unknown[][] {
 test('[NET104] a program that meets a higher version says that it must update, and goes on with its equals', async () => {
   const warned = warnings();
   const ana = await open('ana', { store: false });
-  const leave = await joinAs(3, ana);
+  const leave = await joinAs(protocolVersion + 1, ana);
   await expect.poll(() => ana.status, soon).toMatchObject({ mustUpdate: true, outdated: [], alone: true });
   await expect.poll(() => warned, soon).toEqual([[expect.stringContaining('Update this one')]]);
   ana.page.insert(0, 'Saved.');
@@ -58,7 +59,7 @@ test('[NET104] a program that meets a lower version names the device', { tags: '
   await bo.whenSynced();
   const { deviceKey } = bo.runtime.platform.device;
   await bo.close();
-  await joinAs(1, ana, deviceKey);
+  await joinAs(protocolVersion - 1, ana, deviceKey);
   const outdated = [{ deviceId: deviceIdOf(nobleCrypto, deviceKey), name: 'Bo' }];
   await expect.poll(() => ana.status, soon).toMatchObject({ mustUpdate: false, outdated });
   await expect.poll(() => warned, soon).toEqual([[expect.stringContaining('"Bo" has an older version')]]);

@@ -129,7 +129,7 @@ test('[NET104] ends of two versions learn each other’s, stop dialling, and for
   const space = newSpace();
   const ends = [
     await openEnd(index, space, 1),
-    await openEnd(index, space, 2, newIdentity(space, { version: 3 })),
+    await openEnd(index, space, 2, newIdentity(space, { version: 4 })),
   ];
   const heard = ends.map(({ transport }) => {
     const versions: (number | undefined)[] = [];
@@ -147,11 +147,11 @@ test('[NET104] ends of two versions learn each other’s, stop dialling, and for
   // Longer than the refused link lingers and a redial waits.
   const untilMs = performance.now() + 3000;
   await until(() => performance.now() > untilMs);
-  expect(heard).toEqual([[3], [2]]);
+  expect(heard).toEqual([[4], [3]]);
   expect(ends.map(({ transport }) => transport.refusals.get('handshake: other-version'))).toEqual([1, 1]);
   ends[1]!.transport.close();
   await until(() => heard[0]!.length === 2);
-  expect(heard[0]).toEqual([3, undefined]);
+  expect(heard[0]).toEqual([4, undefined]);
   ends[0]!.transport.close();
 });
 

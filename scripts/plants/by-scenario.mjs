@@ -5,7 +5,7 @@ import { multiPaxosPlants } from './multi-paxos.mjs';
 import { packPlants } from './packs.mjs';
 import { pbftPlants } from './pbft.mjs';
 import { operationPlants } from './raft-operation.mjs';
-import { plants as raftPlants } from './raft.mjs';
+import { leasePlants, plants as raftPlants } from './raft.mjs';
 import { schedulerPlants } from './schedulers.mjs';
 import { takeoverPlants } from './takeovers.mjs';
 import { tendermintPlants } from './tendermint.mjs';
@@ -28,6 +28,7 @@ const coreAlone = new Set(['vote-not-synced']);
 /** By the scenario's name in src/sim/scenarios.ts. All others look for the bugs of `sync`. */
 const ofOwnWorlds = {
   raft: [...raftPlants.filter(({ name }) => !coreAlone.has(name)), ...operationPlants],
+  'raft-leases': leasePlants,
   'multi-paxos': multiPaxosPlants,
   zab: zabPlants,
   tendermint: tendermintPlants,

@@ -102,3 +102,14 @@ export const plants = [
     'src/consensus/majority.ts',
   ]),
 ];
+
+/** Found by `raft-leases`, whose links are only late. */
+export const leasePlants = [
+  {
+    ...plant('promise-forgotten', 'a change of term or role clears the promise behind a lease', 'state.ts', [
+      'this.role = role;\n',
+      'this.role = role;\n    if (this.ticks > 0) this.#promisedUntilTick = 0;\n',
+    ]),
+    fromSeed: 48,
+  },
+];

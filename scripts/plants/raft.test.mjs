@@ -2,13 +2,14 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { bundle } from '../sim/bundle.mjs';
 import { operationPlants } from './raft-operation.mjs';
-import { plants } from './raft.mjs';
+import { leasePlants, plants } from './raft.mjs';
 import { testFit, testFound, testScenario } from './suite.mjs';
 
-const all = [...plants, ...operationPlants];
+const all = [...plants, ...operationPlants, ...leasePlants];
 
 testFit(all);
 testScenario('raft');
+testScenario('raft-leases', 1);
 
 test('there are at least twenty planted bugs', () => {
   expect(all.length).toBeGreaterThanOrEqual(20);

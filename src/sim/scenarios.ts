@@ -1,8 +1,9 @@
 /** The scenarios of `npm run sim` that need no runtime. main.ts, scripts/sim.mjs and the swarm test read this table. */
 import { commitScenarios } from './commit/scenarios.ts';
 import { days, runDay } from './consensus/day.ts';
-import { simulatedEngines } from './consensus/engines.ts';
+import { leaseEngine, simulatedEngines } from './consensus/engines.ts';
 import { habits } from './consensus/habits.ts';
+import { pickLeasePlan } from './consensus/lease-world.ts';
 import { pickGroupPlan } from './consensus/plan.ts';
 import { runGroup } from './consensus/run.ts';
 import { runVisits } from './consensus/visits.ts';
@@ -64,6 +65,14 @@ const groups = simulatedEngines.map((engine): Scenario => ({
 export const scenarios: readonly Scenario[] = [
   ...sync,
   ...groups,
+  {
+    name: leaseEngine.name,
+    plays: leaseEngine.plays,
+    invariant: 'no leader is elected during a lease',
+    needs: logCounts,
+    swarm: { seeds: 16, minutes: 5 },
+    ...planned(pickLeasePlan, (plan, trace) => runGroup(plan, trace, leaseEngine)),
+  },
   caspaxosScenario,
   ...commitScenarios,
   ...schedulerScenarios,

@@ -89,7 +89,10 @@ export class Driver extends EngineDriver<LogChange, RaftEngine> {
     const result = this.engine.raft.proposeChange(change);
     return { result, effects: this.work() };
   }
-  /** Starts an election without waiting for the election timeout. Does nothing on a leader or a learner. */
+  /**
+   * Starts an election without waiting for the election timeout. Does nothing on a leader or a learner.
+   * With leases, it cannot succeed within an election timeout of hearing a leader or of a restart.
+   */
   campaign(): readonly DriverEffect[] {
     this.engine.raft.campaign();
     return this.work();

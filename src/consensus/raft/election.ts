@@ -33,6 +33,8 @@ function hasUnappliedChange({ log, config }: RaftState): boolean {
 }
 
 function askForVotes(raft: RaftState, campaign: Campaign): void {
+  // A candidate votes for itself.
+  if (campaign === 'election' && raft.isPromised) return;
   const asksFirst = campaign === 'pre-election';
   if (asksFirst) raft.becomePreCandidate();
   else raft.becomeCandidate();
@@ -54,13 +56,13 @@ function askForVotes(raft: RaftState, campaign: Campaign): void {
 
 /**
  * Whether to ignore a vote request. We heard from a leader within an election timeout, and an
- * election would disturb it.
+ * election would disturb it, or break its lease.
  */
 export function refusesToHear(raft: RaftState, { transfer }: VoteRequest): boolean {
   if (transfer) return false;
   const { checkQuorum, electionTicks } = raft.config;
   const heardOfLeader = raft.leaderId !== 0 && raft.electionElapsed < electionTicks;
-  return (checkQuorum && heardOfLeader) || raft.ticks < raft.silentUntilTick;
+  return (checkQuorum && heardOfLeader) || raft.isPromised;
 }
 
 /**

@@ -41,7 +41,11 @@ export function onAppendEntries(raft: RaftState, message: AppendEntries): void {
 export function onHeartbeat(raft: RaftState, { from, leaderCommit, round }: Heartbeat): StepResult {
   // The leader names what we once acknowledged.
   if (!raft.log.commitTo(leaderCommit)) return { ok: false, reason: 'log-lost' };
-  raft.send({ type: 'heartbeat-response', from: raft.id, to: from, term: raft.term, round });
+  const answer = { type: 'heartbeat-response', from: raft.id, to: from, term: raft.term, round } as const;
+  // After a restart, only a stored term shows that a lease may rest on this answer. If we have
+  // acknowledged nothing to this leader, our first term may not be stored yet.
+  if (raft.config.reads === 'lease' && leaderCommit === 0) raft.sendAfterPersist(answer);
+  else raft.send(answer);
   return done;
 }
 

@@ -539,6 +539,47 @@ describe('reads', () => {
     expect(raft.term).toBe(9);
   });
 
+  test.each([
+    ['a late refusal of its pre-vote', { type: 'pre-vote-response', granted: false }],
+    ['a late refusal of its candidacy', { type: 'request-vote-response', granted: false }],
+    ['an answer to its past leadership', { type: 'append-response', index: 0, session: 0 }],
+  ] as const)('[RAFT33] a promise outlives the higher term of %s', (_, late) => {
+    const group = new Group([1, 2, 3], { checkQuorum: true, preVote: true, reads: 'lease' });
+    group.elect(1);
+    const raft = group.raft(2);
+    const grants = (term: number): boolean => {
+      const log = { lastLogIndex: 9, lastLogTerm: 4 };
+      raft.step({ type: 'request-vote', from: 3, to: 2, term, ...log, transfer: false });
+      group.work();
+      return group.take(message => message.type === 'request-vote-response' && message.granted).length > 0;
+    };
+    raft.step({ ...late, from: 3, to: 2, term: 5 });
+    expect([raft.term, raft.leaderId]).toEqual([5, 0]);
+    for (let tick = 0; tick < 9; tick++) raft.tick();
+    expect([grants(5), grants(6)]).toEqual([false, false]);
+    raft.tick();
+    expect(grants(6)).toBe(true);
+  });
+
+  test('[RAFT33] a member that has promised does not vote for itself, but follows a hand-over', () => {
+    const group = new Group([1, 2, 3], { checkQuorum: true, reads: 'lease' });
+    const leader = group.elect(1);
+    expect(group.elect(2).term).toBe(leader.term);
+    leader.transferLeadership(2);
+    group.settle();
+    expect(group.raft(2).isLeader).toBe(true);
+  });
+
+  test('[RAFT33] the answer to a first heartbeat waits until the term is stored', () => {
+    const group = new Group([1, 2, 3], { checkQuorum: true, reads: 'lease', asyncWrites: true });
+    const raft = group.raft(2);
+    raft.step({ type: 'heartbeat', from: 1, to: 2, term: 2, leaderCommit: 0, round: 1 });
+    expect(raft.ready()).toMatchObject({
+      messages: [],
+      persist: { hardState: { term: 2 }, responses: [{ type: 'heartbeat-response' }] },
+    });
+  });
+
   test('[RAFT43] reads that wait are bounded', () => {
     const group = new Group([1, 2, 3]);
     group.elect(1);

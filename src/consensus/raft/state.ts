@@ -50,10 +50,11 @@ export class RaftState {
   /** Ticks since the start, for leases. */
   ticks = 0;
   /**
-   * After a restart, the member does not vote until this tick: it may have forgotten a promise to a
-   * leader.
+   * With leases: until this tick the member votes for nobody, not even for itself, unless a leader
+   * hands over (sections 4.2.3 and 6.4.1). No change of term or role clears it, because the leader
+   * that relies on it may never hear of that change.
    */
-  readonly silentUntilTick: number;
+  #promisedUntilTick = 0;
 
   // Only a leader has one.
   transferee: MemberId = nobody;
@@ -86,8 +87,8 @@ export class RaftState {
     const isStored = this.log.commitTo(Math.max(commitIndex, applied));
     assert(isStored, 'what was committed is still stored');
     if (applied > 0) this.log.appliedTo(applied, 0);
-    // In term 0 there was no leader to follow, so nothing was promised.
-    this.silentUntilTick = this.config.reads === 'lease' && term > 0 ? this.config.electionTicks : 0;
+    // A restart may have erased a promise. In term 0 there was no leader to give one to.
+    if (term > 0) this.promise();
     this.becomeFollower(term, nobody);
   }
 
@@ -103,6 +104,14 @@ export class RaftState {
   get promotable(): boolean {
     const own = this.tracker.progress.get(this.id);
     return own !== undefined && !own.isLearner && this.log.unstable.snapshot === undefined;
+  }
+
+  get isPromised(): boolean {
+    return this.ticks < this.#promisedUntilTick;
+  }
+  /** With leases, promises not to vote for an election timeout from now. */
+  promise(): void {
+    if (this.config.reads === 'lease') this.#promisedUntilTick = this.ticks + this.config.electionTicks;
   }
 
   send(message: Message): void {

@@ -23,13 +23,8 @@ export function step(raft: RaftState, message: Message): StepResult {
   if (!isOfNoTerm(message.type)) {
     if (message.term < raft.term) return onLowerTerm(raft, message);
     const isRequest = message.type === 'pre-vote' || message.type === 'request-vote';
-    if (
-      isRequest &&
-      (message.term > raft.term || raft.ticks < raft.silentUntilTick) &&
-      refusesToHear(raft, message)
-    ) {
+    if (isRequest && (message.term > raft.term || raft.isPromised) && refusesToHear(raft, message))
       return done;
-    }
     if (message.term > raft.term) onHigherTerm(raft, message);
   }
   return dispatch(raft, message);
@@ -88,6 +83,7 @@ function dispatch(raft: RaftState, message: Message): StepResult {
       if (raft.role !== 'follower') raft.becomeFollower(message.term, message.from);
       raft.electionElapsed = 0;
       raft.leaderId = message.from;
+      raft.promise();
       if (message.type === 'heartbeat') return onHeartbeat(raft, message);
       if (message.type === 'append-entries') onAppendEntries(raft, message);
       else onInstallSnapshot(raft, message);

@@ -1,4 +1,5 @@
 /** The consensus engines that are simulated, each by a scenario of its name. */
+import { LeaseWorld } from './lease-world.ts';
 import { MultiPaxosWorld } from './multi-paxos-world.ts';
 import { PbftWorld } from './pbft-world.ts';
 import type { GroupPlan } from './plan.ts';
@@ -17,6 +18,12 @@ export const raftEngine: SimulatedEngine = {
   name: 'raft',
   plays: 'a group that agrees, whatever happens to its members, networks and disks',
   begin: (plan, trace) => new RaftWorld(plan, trace),
+};
+
+export const leaseEngine: SimulatedEngine = {
+  name: 'raft-leases',
+  plays: 'a Raft group that reads by lease, on links that are only late',
+  begin: (plan, trace) => new LeaseWorld(plan, trace),
 };
 
 export const simulatedEngines: readonly SimulatedEngine[] = [

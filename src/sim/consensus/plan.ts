@@ -9,6 +9,8 @@ export type GroupFault = { readonly atMs: number } & (
   | { readonly type: 'sleep'; readonly device: number; readonly forMs: number; readonly stops: boolean }
   | { readonly type: 'cut'; readonly side: readonly number[]; readonly forMs: number; readonly way: CutWay }
   | { readonly type: 'slow-disk' | 'hidden'; readonly device: number; readonly forMs: number }
+  /** What is sent to `to` meanwhile arrives afterwards, in order. Both devices are counted from the leader. */
+  | { readonly type: 'late-link'; readonly device: number; readonly to: number; readonly forMs: number }
   | { readonly type: 'set-wall'; readonly device: number; readonly byMs: number }
   | { readonly type: 'lose-store' | 'clear-store' | 'hand-over'; readonly device: number }
   /** Its store is replaced by a copy of another's, whose member keeps running. */
@@ -53,8 +55,8 @@ export interface GroupPlan {
   readonly silent?: boolean;
 }
 
-/** Faults that only tests add are not generated: that would change the world of every seed. */
-type Kind = Exclude<GroupFault['type'], 'copy-store'>;
+/** Faults that only tests or other scenarios add are not generated: that would change the world of every seed. */
+type Kind = Exclude<GroupFault['type'], 'copy-store' | 'late-link'>;
 const weights: readonly (readonly [Kind, number])[] = [
   ['crash', 8],
   ['sleep', 5],

@@ -48,6 +48,8 @@ export class Network {
   arrivedBytes = 0;
   /** For measurements: sees the frames that one node sends to another. */
   onTransmit: ((from: number, to: number, lane: Lane, frames: readonly Uint8Array[]) => void) | undefined;
+  /** For the Lab: sees each message that a lossy link drops. */
+  onLoss: ((from: number, linkId: LinkId, bytes: Uint8Array) => void) | undefined;
   readonly #schedule: Schedule;
   readonly #ways = new Map<number, Way>();
   readonly #room = new Map<LinkId, Session>();
@@ -265,7 +267,10 @@ export class Session {
 
   send(linkId: LinkId, lane: Lane, bytes: Uint8Array): SendResult {
     if (!this.#channels.has(linkId)) return { ok: false, reason: 'closed' };
+    const { dropped } = this.framed.conditioner;
+    const lost = dropped.get('lost');
     const sent = this.framed.send(linkId, lane, bytes, this.nowMs);
+    if (dropped.get('lost') > lost) this.#network.onLoss?.(this.node, linkId, bytes);
     this.#scheduleFlush();
     return sent;
   }

@@ -6,6 +6,7 @@ import { Timeline } from '../../recording/diagram/timeline.ts';
 import { highlightedIn } from '../page/guide.ts';
 
 import { changed, scenesOf } from '../story.ts';
+import { playWatched } from '../world/deliveries.testing.ts';
 import { playAny } from '../world/play-any.ts';
 import { fallsIn, opaqueIn } from './pictures.testing.ts';
 import { stories } from './stories.ts';
@@ -21,7 +22,8 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
     'runs as recorded, meets its stated expectations, and each scene has its diagram',
     { tags: 'rest' },
     () => {
-      const recording = playAny(experiment);
+      const { recording, misdrawn } = playWatched(experiment);
+      expect.soft(misdrawn).toEqual([]);
       expect
         .soft(
           story.mustHappen.filter(({ isSo }) => !isSo(recording)).map(({ words }) => words),
@@ -55,7 +57,8 @@ describe.each(stories.map(story => [story.id, story] as const))('%s', (id, story
     ({ change, expect: { words, isSo } }) => {
       const variant = changed(experiment, change);
       expect(readExperiment(variant).ok).toBe(true);
-      const recording = playAny(variant);
+      const { recording, misdrawn } = playWatched(variant);
+      expect(misdrawn).toEqual([]);
       expect(fallsIn(recording, story.view)).toEqual([]);
       expect(isSo(recording), `${words}; the last verdict is "${recording.verdicts.at(-1)?.words}"`).toBe(
         true,

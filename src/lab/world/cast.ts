@@ -40,11 +40,8 @@ export class Cast implements SyncChecker {
   }
   /** The device at the other end of a link. */
   atEnd(linkId: LinkId): DeviceIndex | undefined {
-    const index = this.nodeAtEnd(linkId);
+    const index = this.#sessions.get(linkId);
     return index === undefined ? undefined : this.deviceOf({ index });
-  }
-  nodeAtEnd(linkId: LinkId): number | undefined {
-    return this.#sessions.get(linkId);
   }
   ofReplica(replicaId: ReplicaId): DeviceIndex | undefined {
     return this.#replicas.get(replicaId);

@@ -1,12 +1,19 @@
 /**
- * Traces each message from sender to receiver. Messages carry no id, so an arrival is matched with the oldest
- * message in flight between the same two devices that has the same bytes.
+ * Traces each message from its sender, through the conditioner and the channel, to its receiver. Messages
+ * carry no id, so each stage matches the oldest message on that link that has the same bytes. The parts of a
+ * bundle are traced one by one.
+ *
+ * Time alone shows no loss, since a link can hold a message for ever. A message is lost only if a cut or lossy
+ * link drops it, or if an end of its link closes.
  */
 import { equalBytes } from '../../base/bytes.ts';
+import { LAST, SINGLE, singlePayloadBytesMax } from '../../net/frames.ts';
 import type { LinkId, TransportEvent } from '../../net/transport.ts';
 import type { SyncChecker } from '../../sim/checker.ts';
+import type { Session } from '../../sim/network.ts';
 import type { ReplicaProcess } from '../../sim/sync/replica-process.ts';
 import type { World } from '../../sim/sync/world.ts';
+import { unbundled } from '../../sync/bundle.ts';
 import type { DeviceIndex } from '../../recording/experiment.ts';
 import type { Message } from '../../recording/recording.ts';
 import type { Cast } from './cast.ts';
@@ -15,81 +22,139 @@ import { contentOf } from './message-content.ts';
 import { describeMessage } from '../../recording/message-strings.ts';
 import type { MessageDescription } from '../../recording/raft-strings.ts';
 
-/** The slowest link of an experiment takes less, so a message that is in flight for longer is lost. */
-const underWayMaxMs = 3000;
-/** … and what arrives after this has waited for a page to wake up. */
-const slowestMs = 1500;
-
 type Open = { -readonly [Field in keyof Message]: Message[Field] };
-interface UnderWay {
+interface InFlight {
   readonly message: Open;
   readonly bytes: Uint8Array;
+  readonly sender: Session;
+  readonly receiver: Session;
+  /** When the channel delivers it, unless the link is held. Undefined: it is still in the sender's conditioner. */
+  dueMs: number | undefined;
+  wasHeld: boolean;
 }
 
 export class Messages implements SyncChecker {
   readonly invariant = 'what is sent in an experiment';
-  readonly all: Open[] = [];
+  readonly #all: Open[] = [];
   readonly #world: World;
   readonly #cast: Cast;
   readonly #onSent: (from: DeviceIndex, said: MessageDescription) => void;
-  readonly #underWay = new Map<number, UnderWay[]>();
+  readonly #sessions = new Map<LinkId, Session>();
+  /** Oldest first. */
+  readonly #inFlight = new Set<InFlight>();
 
   constructor(world: World, cast: Cast, said: (from: DeviceIndex, said: MessageDescription) => void) {
     this.#world = world;
     this.#cast = cast;
     this.#onSent = said;
+    world.network.onLoss = (from, linkId, bytes) => this.#dropped(from, linkId, bytes);
+    world.network.onTransmit = (from, to, _lane, frames) => {
+      for (const frame of frames) this.#transmitted(from, to, frame);
+    };
   }
 
-  sending({ node }: ReplicaProcess, bytes: Uint8Array, linkId: LinkId): void {
-    const [from, to, end] = [
+  opened({ session }: ReplicaProcess): void {
+    this.#sessions.set(session.id, session);
+  }
+
+  sending({ node, session: sender }: ReplicaProcess, bytes: Uint8Array, linkId: LinkId): void {
+    const [from, to, receiver] = [
       this.#cast.deviceOf(node),
       this.#cast.atEnd(linkId),
-      this.#cast.nodeAtEnd(linkId),
+      this.#sessions.get(linkId),
     ];
-    if (to === undefined || end === undefined) return;
+    if (to === undefined || receiver === undefined) return;
     const { nowMs, network } = this.#world;
     const description = describeMessage(bytes);
-    const isLost = network.isCut(node.index, end);
+    const isLost = network.isCut(node.index, receiver.node);
     const { kind, words } = description;
     const fields = fieldsOf(contentOf(bytes, id => this.#cast.nameOf(this.#cast.ofDevice(id) ?? -1)));
     const sent = { from, to, kind, words, fields, bytes: bytes.length, sentMs: nowMs };
     const message: Open = { ...sent, arrivedMs: undefined, isLost };
-    this.all.push(message);
+    this.#all.push(message);
     this.#onSent(from, description);
-    if (!isLost) this.#between(from, to).push({ message, bytes: bytes.slice() });
+    if (!isLost)
+      this.#inFlight.add({
+        message,
+        bytes: bytes.slice(),
+        sender,
+        receiver,
+        dueMs: undefined,
+        wasHeld: false,
+      });
   }
 
-  received({ node }: ReplicaProcess, event: TransportEvent): void {
-    if (event.type !== 'message') return;
-    const from = this.#cast.atEnd(event.linkId);
-    if (from === undefined) return;
-    const underWay = this.#between(from, this.#cast.deviceOf(node));
-    const at = underWay.findIndex(({ bytes }) => equalBytes(bytes, event.bytes));
-    const [arrived] = at === -1 ? [] : underWay.splice(at, 1);
-    if (arrived === undefined) return;
-    const { message } = arrived;
+  /** A lossy link has dropped what was just sent. */
+  #dropped(from: number, linkId: LinkId, bundle: Uint8Array): void {
+    const sent = [...this.#inFlight].filter(
+      ({ sender, receiver }) => sender.node === from && receiver.id === linkId,
+    );
+    for (const flight of sent.slice(-unbundled(bundle).length)) this.#lose(flight);
+  }
+
+  #transmitted(from: number, to: number, frame: Uint8Array): void {
     const { nowMs, network } = this.#world;
-    message.arrivedMs = nowMs;
-    if (nowMs - message.sentMs > slowestMs)
-      message.cameMs = message.sentMs + network.way(message.from, message.to).latencyMs;
+    const leaves = (fits: (bytes: Uint8Array) => boolean): void => {
+      const flight = this.#oldest(
+        ({ sender, receiver, dueMs, bytes }) =>
+          dueMs === undefined && sender.node === from && receiver.node === to && fits(bytes),
+      );
+      if (flight !== undefined) flight.dueMs = nowMs + network.way(from, to).latencyMs;
+    };
+    const flags = (frame[0] ?? 0) & SINGLE;
+    if (flags === LAST) leaves(({ length }) => length > singlePayloadBytesMax);
+    else if (flags === SINGLE)
+      for (const part of unbundled(frame.subarray(1))) leaves(bytes => equalBytes(bytes, part));
   }
 
-  #between(from: DeviceIndex, to: DeviceIndex): UnderWay[] {
-    const key = from * 1024 + to;
-    let underWay = this.#underWay.get(key);
-    if (underWay === undefined) this.#underWay.set(key, (underWay = []));
-    return underWay;
+  received({ session }: ReplicaProcess, event: TransportEvent): void {
+    if (event.type !== 'message') return;
+    const { nowMs } = this.#world;
+    for (const part of unbundled(event.bytes)) {
+      const flight = this.#oldest(
+        ({ sender, receiver, bytes }) =>
+          receiver === session && sender.id === event.linkId && equalBytes(bytes, part),
+      );
+      if (flight === undefined) continue;
+      this.#inFlight.delete(flight);
+      const { message, dueMs = nowMs, wasHeld } = flight;
+      message.arrivedMs = nowMs;
+      // It has waited for a frozen page.
+      if (!wasHeld && dueMs < nowMs) message.cameMs = dueMs;
+    }
   }
 
-  /** At the end: what has not arrived is lost, or is on its way. */
-  finish(): readonly Message[] {
+  after(): void {
+    for (const flight of this.#inFlight) {
+      const { sender, receiver, dueMs } = flight;
+      if (this.#isGone(flight)) this.#lose(flight);
+      else if (dueMs !== undefined && this.#world.network.way(sender.node, receiver.node).clogs > 0)
+        flight.wasHeld = true;
+    }
+  }
+  /** Whether it is no longer anywhere in the network. */
+  #isGone({ message, sender, receiver, dueMs }: InFlight): boolean {
     const { nowMs, nodes } = this.#world;
-    for (const underWay of this.#underWay.values())
-      for (const { message } of underWay) {
-        // A frozen page's channel queues what arrives.
-        const waits = nodes[message.to]?.isAwake === false;
-        message.isLost = !waits && nowMs - message.sentMs > underWayMaxMs;
-      }
-    return this.all;
+    if (dueMs === undefined)
+      return !sender.alive || sender.framed.conditioner.heldBytes(receiver.id, 'out') === 0;
+    // The two ends of a link open one after the other, at the same instant.
+    if (message.sentMs === nowMs && receiver.alive) return false;
+    // A frozen page has queued it, and may have a new link by the time it wakes.
+    if (dueMs <= nowMs && receiver.alive && nodes[receiver.node]?.isAwake === false) return false;
+    return !new Set(receiver.links).has(sender.id);
+  }
+
+  #oldest(fits: (flight: InFlight) => boolean): InFlight | undefined {
+    for (const flight of this.#inFlight) if (fits(flight)) return flight;
+    return undefined;
+  }
+  #lose(flight: InFlight): void {
+    flight.message.isLost = true;
+    this.#inFlight.delete(flight);
+  }
+
+  finish(): readonly Message[] {
+    this.after();
+    return this.#all;
   }
 }

@@ -4,6 +4,7 @@ import { share } from '../../../scripts/commit.mjs';
 import { experiments } from '../../recording/experiment.testing.ts';
 import type { Experiment, Step } from '../../recording/experiment.ts';
 import type { Recording } from '../../recording/recording.ts';
+import { playWatched } from './deliveries.testing.ts';
 import { play, Playing } from './play.ts';
 
 const place = 'boat';
@@ -29,7 +30,8 @@ test(
   async () => {
     await fc.assert(
       fc.property(experiments({ forMs: 8000, steps: 16, isHonest: true }), experiment => {
-        const recording = play(experiment);
+        const { recording, misdrawn } = playWatched(experiment);
+        expect(misdrawn).toEqual([]);
         const { messages, knots, knowledge, bookings, faults, links, verdicts, endsMs } = recording;
         for (const list of [knots, knowledge, links, verdicts])
           expect(isInOrder(list.map(({ atMs }) => atMs))).toBe(true);
@@ -156,6 +158,18 @@ test('a link is cut one way alone, and what is sent on it then is lost', { tags:
   expect(links.filter(({ state }) => state === 'cut')).toEqual([
     { from: 0, to: 1, atMs: 5000, state: 'cut' },
   ]);
+});
+
+test('a held link loses nothing, and a lossy one only what it drops', { tags: 'rest' }, () => {
+  const link = { atMs: 5000, type: 'link', from: 0, bothWays: false } as const;
+  const steps = [
+    { ...link, to: 1, state: 'held' },
+    { ...link, to: 2, state: 'lossy' },
+  ] as const;
+  const { recording, misdrawn } = playWatched({ ...three, steps, forMs: 9000 });
+  expect(misdrawn).toEqual([]);
+  const lost = recording.messages.filter(({ isLost }) => isLost);
+  expect(new Set(lost.map(({ from, to }) => `${from} to ${to}`))).toEqual(new Set(['0 to 2']));
 });
 
 test('nobody writes into the middle of a character, or behind the end', { tags: 'rest' }, () => {

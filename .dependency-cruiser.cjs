@@ -54,7 +54,7 @@ const IMPORTS = {
   [SPACE_SIMS]: `${CORES} replica services space workspace guests toolkit sim /signaling-server`,
   'lab': `${CORES} replica services/bookings ui recording toolkit sim`,
   // The page reads recordings. The simulator runs in its Workers.
-  'lab/page': 'replica/documents/changes-between ui recording lab/([^/]+\\.ts|experiments|hunt)',
+  'lab/page': 'clocks replica/documents/changes-between ui recording lab/([^/]+\\.ts|experiments|hunt)',
 
   // Its frames run the app, and its page draws the app's panes.
   'playground': 'replica/peers/profile storage/indexeddb/profile-store services/bookings workspace/model ui app',

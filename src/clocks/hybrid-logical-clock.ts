@@ -3,7 +3,8 @@
  * wall time that still respect causality. A wall clock alone goes backwards and disagrees between
  * devices; a Lamport clock alone says nothing to a person.
  *
- * Departure: we never follow a stamp that is further ahead than `clockDriftMaxMs`, so one device
+ * Departures: `observe` only takes the maximum, where the paper counts the receipt as an event. Later
+ * stamps respect causality either way; `stamp` after it gives the paper's numbers. And we never follow a stamp that is further ahead than `clockDriftMaxMs`, so one device
  * with a wrong clock cannot drag the whole space into the future. But its writes must still be
  * replaceable: `stampOver` beats the overwritten stamp, and our own clock does not follow it.
  *

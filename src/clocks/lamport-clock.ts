@@ -6,6 +6,9 @@
  *
  * It is not enough to count each replica's own events: a replica that hears much and says little
  * would stamp its answer lower than the question. Hence "the highest seen, plus one".
+ *
+ * Departure: `observe` only takes the maximum, where the paper's rule IR2 counts the receipt as an
+ * event. Later times respect causality either way. Call `tick` after it for the paper's numbers.
  */
 import { assert } from '../base/assert.ts';
 import type { ReplicaId } from '../base/ids.ts';

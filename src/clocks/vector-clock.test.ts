@@ -5,7 +5,7 @@ import { decode, Writer } from '../base/codec.ts';
 import type { ReplicaId } from '../base/ids.ts';
 import { clockEntriesMax, counterMax } from '../base/limits.ts';
 import { nobleCrypto } from '../base/crypto.ts';
-import { countAhead, covers, mergeInto, readClock, writeClock, type VectorClock } from './vector-clock.ts';
+import { countAhead, covers, mergeInto, readClock, writeClock, VectorClock } from './vector-clock.ts';
 import { stateHash } from './state-hash.ts';
 
 const root = new Uint8Array(32);
@@ -102,4 +102,34 @@ describe('bytes', () => {
     const many = new Writer().varUint(clockEntriesMax + 1).finish();
     expect(decode(many, readClock)).toEqual({ ok: false, reason: 'number too large' });
   });
+});
+
+test('[CLK16] timestamps compare as their events are related by happened-before', async () => {
+  const step = fc.record({
+    at: fc.nat(2),
+    rule: fc.constantFrom('event', 'send', 'receive'),
+    pick: fc.nat(),
+  });
+  await fc.assert(
+    fc.property(fc.array(step, { maxLength: 14, size: 'max' }), steps => {
+      type Event = { at: number; rule: string; clock: Map<number, number>; past: Set<Event> };
+      const events: Event[] = [];
+      for (const { at, rule, pick } of steps) {
+        const last = events.findLast(event => event.at === at);
+        const sends = events.filter(event => event.rule === 'send');
+        const sent = rule === 'receive' ? sends[pick % sends.length] : undefined;
+        const before = last?.clock ?? new Map<number, number>();
+        const clock = sent
+          ? VectorClock.receive(before, at, sent.clock)
+          : VectorClock[rule === 'send' ? 'send' : 'event'](before, at);
+        const past = new Set([last, sent].flatMap(cause => (cause ? [cause, ...cause.past] : [])));
+        events.push({ at, rule, clock, past });
+      }
+      const orderOf = (a: Event, b: Event) =>
+        a === b ? 'equal' : b.past.has(a) ? 'before' : a.past.has(b) ? 'after' : 'concurrent';
+      expect(events.flatMap(a => events.map(b => VectorClock.compare(a.clock, b.clock)))).toEqual(
+        events.flatMap(a => events.map(b => orderOf(a, b))),
+      );
+    }),
+  );
 });

@@ -1,8 +1,12 @@
 /**
- * Vector clocks over batch logs (Fidge 1988, Mattern 1988). For each replica they say **how many**
- * of its batches are known. So 0 means none, and the entry is also the next expected sequence
- * number. Logs have no gaps, so comparing two clocks shows in one round exactly what each side
- * lacks.
+ * Vector clocks (Fidge 1988; Mattern 1988), and version vectors (Parker et al. 1983). Both hold a count
+ * for each process. A single number, as in Lamport's clock, cannot show that two events are concurrent.
+ *
+ * The object `VectorClock` has the papers' rules, by which sending and receiving are events too.
+ *
+ * Sync uses the other functions, on version vectors: for each replica they say **how many** of its batches
+ * are known, and a receipt counts nothing. So 0 means none, and the entry is also the next expected sequence
+ * number. Logs have no gaps, so comparing two vectors shows in one round exactly what each side lacks.
  */
 import type { Reader, Writer } from '../base/codec.ts';
 import { idBytes, type ReplicaId } from '../base/ids.ts';
@@ -12,6 +16,48 @@ import { clockEntriesMax, counterMax } from '../base/limits.ts';
 export type ReadonlyVectorClock = ReadonlyMap<ReplicaId, number>;
 /** For each replica, how many of its events have been seen. */
 export type VectorClock = Map<ReplicaId, number>;
+
+/** How one event relates to another. `before`: it happened before the other. */
+export type CausalOrder = 'before' | 'after' | 'equal' | 'concurrent';
+
+/**
+ * The rules of vector clocks. A process starts with an empty `Map`. Each rule returns its next clock, which
+ * is the timestamp of that event, and changes no argument.
+ *
+ * @example
+ * ```ts
+ * import { VectorClock } from 'peerloom/crdt';
+ *
+ * const question = VectorClock.send(new Map<string, number>(), 'Ana');
+ * const read = VectorClock.receive(new Map<string, number>(), 'Bo', question);
+ * const aside = VectorClock.event(new Map<string, number>(), 'Cleo');
+ * console.log(VectorClock.compare(question, read)); // before
+ * console.log(VectorClock.compare(aside, read)); // concurrent
+ * ```
+ */
+export const VectorClock = {
+  /** A local event raises the process's own entry. */
+  event<Id>(clock: ReadonlyMap<Id, number>, own: Id): Map<Id, number> {
+    return new Map(clock).set(own, (clock.get(own) ?? 0) + 1);
+  },
+  /** Sending is an event. The message carries the result. */
+  send<Id>(clock: ReadonlyMap<Id, number>, own: Id): Map<Id, number> {
+    return VectorClock.event(clock, own);
+  },
+  /** Receiving takes the maximum of each entry with the message's timestamp, and is an event. */
+  receive<Id>(clock: ReadonlyMap<Id, number>, own: Id, sent: ReadonlyMap<Id, number>): Map<Id, number> {
+    const merged = new Map(clock);
+    for (const [id, count] of sent) merged.set(id, Math.max(count, clock.get(id) ?? 0));
+    return VectorClock.event(merged, own);
+  },
+  /** How the event stamped `a` relates to that stamped `b`. A missing entry is 0. */
+  compare<Id>(a: ReadonlyMap<Id, number>, b: ReadonlyMap<Id, number>): CausalOrder {
+    const isAhead = (one: typeof a, other: typeof a): boolean =>
+      [...one].some(([id, count]) => count > (other.get(id) ?? 0));
+    if (isAhead(a, b)) return isAhead(b, a) ? 'concurrent' : 'after';
+    return isAhead(b, a) ? 'before' : 'equal';
+  },
+};
 
 /** How many batches `clock` has that `other` lacks. */
 export function countAhead(clock: ReadonlyVectorClock, other: ReadonlyVectorClock): number {

@@ -140,6 +140,14 @@ export type { LogootOp } from './logoot/logoot.ts';
 export type { Position as LogootPosition } from './logoot/position.ts';
 export { decodeLogoot, decodeLogootOps, encodeLogoot, encodeLogootOps } from './logoot/codec.ts';
 
+export { RGA } from './rga/rga.ts';
+export type { RGAOp } from './rga/rga.ts';
+
+export { StateGCounter, StatePNCounter } from './state-based/counters.ts';
+export type { GCounterState, PNCounterState } from './state-based/counters.ts';
+export { StateGSet, StateORSet, StateTwoPhaseSet } from './state-based/sets.ts';
+export type { ORSetState, TaggedValue, TwoPhaseSetState } from './state-based/sets.ts';
+
 export { Tree } from './tree/tree.ts';
 export { decodeTreeOps, encodeTreeOps } from './tree/codec.ts';
 export { decodeTree, encodeTree } from './tree/state-codec.ts';
@@ -154,5 +162,5 @@ export type { HybridTime } from '../clocks/hybrid-logical-clock.ts';
 export { IntervalTreeClock } from '../clocks/interval-tree-clock.ts';
 export type { EventTree, IdTree } from '../clocks/interval-tree-clock.ts';
 export { decodeIntervalTreeClock, encodeIntervalTreeClock } from '../clocks/interval-tree-codec.ts';
-export { countAhead, covers, mergeInto, readClock, writeClock } from '../clocks/vector-clock.ts';
-export type { ReadonlyVectorClock, VectorClock } from '../clocks/vector-clock.ts';
+export { countAhead, covers, mergeInto, readClock, VectorClock, writeClock } from '../clocks/vector-clock.ts';
+export type { CausalOrder, ReadonlyVectorClock } from '../clocks/vector-clock.ts';

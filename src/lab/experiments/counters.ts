@@ -60,9 +60,9 @@ export const story: Story = {
     paper:
       'Shapiro, Preguiça, Baquero and Zawirski, *A Comprehensive Study of Convergent and Commutative Replicated Data Types*, 2011.',
     differs:
-      'The library’s counters are operation-based. They have the same entries, but send each increment with an id, and not the whole state.',
+      'This is the library’s state-based counter. The counters in documents are operation-based: they have the same entries, but send each increment with an id, and not the whole state.',
     usedIn: 'Polls count with PN-Counters.',
-    source: 'src/crdt/counters/pn-counter.ts',
+    source: 'src/crdt/state-based/counters.ts',
   },
   tries: [
     {
@@ -104,5 +104,5 @@ export const story: Story = {
     story: 'counters',
   },
   mustHappen: [endsWith(/Every PN-Counter says 5, and the plain number says 2/)],
-  hash: '85bea16c2daac55f',
+  hash: '0ebb32c832127ff7',
 };

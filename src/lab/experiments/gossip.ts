@@ -74,10 +74,10 @@ export const story: Story = {
       'This is **gossip**, or epidemic dissemination. No member coordinates, and each picks new peers at random in every round.',
     paper: 'Demers et al., *Epidemic Algorithms for Replicated Database Maintenance*, 1987.',
     differs:
-      'Peerloom does not pick random peers in each round, since a WebRTC link is slow to open. It floods each rumour over the links that it has.',
+      'This is the paper’s *simple epidemic*, in which nobody stops. In its *rumour mongering*, a member stops spreading what others know. Spaces pick no random peers, since a WebRTC link is slow to open: they flood each rumour over the links that they have.',
     usedIn:
       'Membership spreads as rumours to five to eight neighbours. Above eight devices, edits are passed on too.',
-    source: 'src/membership/outbox.ts',
+    source: 'src/toolkit/gossip/epidemic.ts',
   },
   tries: [
     {
@@ -130,5 +130,5 @@ export const story: Story = {
     story: 'gossip',
   },
   mustHappen: [endsWith(/^All 9 members knew after [5-9] rounds/), needs(12, 24)],
-  hash: 'ffabc8b69a489bf7',
+  hash: 'a60fe87197a2643c',
 };

@@ -1,4 +1,4 @@
-/** The Lab's experiment “CRDTs: RGA text against last-writer-wins”, with its story. */
+/** The Lab's experiment “CRDTs: Fugue text against last-writer-wins”, with its story. */
 import type { Timeline } from '../../recording/diagram/timeline.ts';
 import type { TableBlock } from '../../recording/picture.ts';
 import type { Story } from '../story.ts';
@@ -24,10 +24,10 @@ function characterIds(timeline: Timeline, ms: number): TableBlock {
 /** Two ways to merge concurrent edits: keep the last, or keep both. */
 export const story: Story = {
   id: 'one-sentence',
-  title: 'CRDTs: RGA text against last-writer-wins',
+  title: 'CRDTs: Fugue text against last-writer-wins',
   subtitle: 'Two write one sentence',
   module: 'crdts',
-  terms: ['CRDT', 'RGA', 'LWW-Register', 'Eventual consistency', 'Offline first'],
+  terms: ['CRDT', 'Fugue', 'LWW-Register', 'Eventual consistency', 'Offline first'],
   goal: 'Say what a last-writer-wins register loses, and how a text CRDT keeps both edits.',
   setup: [
     {
@@ -79,11 +79,11 @@ export const story: Story = {
   ],
   concept: {
     called:
-      'Both are **CRDTs**, and both give **eventual consistency**. The register converges by dropping one of two concurrent writes. The sequence, of the **RGA** family, keeps both.',
+      'Both are **CRDTs**, and both give **eventual consistency**. The register converges by dropping one of two concurrent writes. The sequence, **Fugue**, keeps both.',
     paper:
       'Roh, Jeon, Kim and Lee, *Replicated Abstract Data Types*, 2011. Weidner and Kleppmann, *The Art of the Fugue*, 2023.',
     differs:
-      'Peerloom’s text is Fugue. Like RGA it gives each character an id and keeps tombstones. It also places a character before another, so that text typed backwards does not interleave.',
+      'Like RGA, Fugue gives each character an id and keeps tombstones. Where RGA orders concurrent inserts by timestamp, Fugue can place a character before another, so that text typed backwards stays whole too.',
     usedIn: 'Every page is a text CRDT. Single values, such as a card’s title, are LWW-Registers.',
     source: 'src/crdt/text/text.ts',
   },

@@ -60,7 +60,7 @@ export const story: Story = {
     paper:
       'Shapiro, Preguiça, Baquero and Zawirski, *A Comprehensive Study of Convergent and Commutative Replicated Data Types*, 2011.',
     differs:
-      'These are the library’s sets, and all three send operations. The paper also gives state-based forms, which merge by union.',
+      'These are the library’s sets, and all three send operations. The paper gives state-based forms of the G-Set and the 2P-Set, which merge by union, and leaves that of the OR-Set to the reader. The library has all three.',
     usedIn: 'The tags and people of a card are OR-Sets.',
     source: 'src/crdt/sets/or-set.ts',
   },

@@ -2,6 +2,7 @@
  * Sorts the same edits in the order that each kind of clock gives them. Only the vector clock knows which
  * edit had seen which, so it shows where another clock is wrong. Pure.
  */
+import { VectorClock } from '../../clocks/vector-clock.ts';
 import type { Writing } from '../../recording/recording.ts';
 
 export const clockNames = ['wall clock', 'Lamport', 'hybrid', 'vector'] as const;
@@ -18,7 +19,7 @@ export interface Placed {
 
 /** Whether the author of `b` had read `a`. */
 export const hadRead = (b: Writing, a: Writing): boolean =>
-  a !== b && a.vector.every((count, device) => count <= (b.vector[device] ?? 0));
+  VectorClock.compare(new Map(a.vector.entries()), new Map(b.vector.entries())) === 'before';
 
 const secondsOf = (ms: number): string => (ms / 1000).toFixed(1);
 const stampOf: Readonly<Record<ClockName, (writing: Writing) => string>> = {

@@ -8,7 +8,10 @@ const expected = (count: number): number => Math.log2(count) + Math.log(count);
 
 function meanRounds(count: number, mode: 'push' | 'push-pull'): number {
   const random = new SeededRandom(`mean ${count}`);
-  const rounds = Array.from({ length: 50 }, () => spread(count, { fanout: 1, mode }, random).length - 1);
+  const rounds = Array.from(
+    { length: Math.min(50, 100_000 / count) },
+    () => spread(count, { fanout: 1, mode }, random).length - 1,
+  );
   return rounds.reduce((sum, one) => sum + one) / rounds.length;
 }
 

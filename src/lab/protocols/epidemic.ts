@@ -1,52 +1,41 @@
-/**
- * Epidemic dissemination (Demers et al. 1987). In each round a member calls peers that it picks at random. By
- * push, only those who know the rumour call. By push-pull all do, and whichever end knows it tells the other.
- */
+/** The library's `Epidemic` with one rumour: on the map, and for the chart in larger groups without a network. */
 import type { Random } from '../../base/ports.ts';
+import { SeededRandom } from '../../base/random.ts';
 import type { Block } from '../../recording/picture.ts';
+import {
+  Epidemic,
+  type EpidemicConfig,
+  type EpidemicMessage,
+  type EpidemicSend,
+} from '../../toolkit/gossip/epidemic.ts';
 import { choiceSetting, numberSetting, type Host, type Process, type Protocol } from '../world/protocol.ts';
 
-interface Rule {
-  readonly fanout: number;
-  readonly mode: 'push' | 'push-pull';
-}
-interface Message {
-  readonly type: 'push' | 'pull' | 'reply';
-  readonly round: number;
-  readonly rumour?: string;
-}
+type Rule = Pick<EpidemicConfig, 'fanout' | 'mode'>;
 
 const roundMs = 1000;
 const rumour = 'news';
 const crowds = [100, 1000, 10_000];
 /** The figures for a crowd are means over this many runs. */
-const runs = 20;
+const runs = 10;
 
-/** Distinct members other than `self`. */
-function pickPeers(self: number, count: number, fanout: number, random: Random): readonly number[] {
-  const peers: number[] = [];
-  while (peers.length < Math.min(fanout, count - 1)) {
-    const peer = (self + 1 + random.below(count - 1)) % count;
-    if (!peers.includes(peer)) peers.push(peer);
-  }
-  return peers;
-}
-
-/** How many of `count` members know after each round, from round 0 until all do. */
-export function spread(count: number, { fanout, mode }: Rule, random: Random): readonly number[] {
-  const knows = new Uint8Array(count).fill(1, 0, 1);
+/** How many of `members` know after each round, from round 0 until all do. */
+export function spread(members: number, { fanout, mode }: Rule, random: Random): readonly number[] {
+  const group = Array.from(
+    { length: members },
+    (_, id) => new Epidemic({ id, members, fanout, mode, random }),
+  );
+  group[0]?.add(rumour);
   const counts = [1];
-  for (let informed = 1; informed < count; counts.push(informed)) {
-    const knew = knows.slice();
-    for (let member = 0; member < count; member++) {
-      if (mode === 'push' && knew[member] === 0) continue;
-      for (const peer of pickPeers(member, count, fanout, random)) {
-        const learner = knew[member] === 1 ? peer : member;
-        if (knew[member] === knew[peer] || knows[learner] === 1) continue;
-        knows[learner] = 1;
-        informed++;
-      }
-    }
+  while (counts.at(-1) !== members) {
+    group
+      .map(member => member.round())
+      .forEach((calls, from) => {
+        for (const { to, message } of calls) {
+          const reply = group[to]?.receive(from, message);
+          if (reply !== undefined) group[from]?.receive(to, reply.message);
+        }
+      });
+    counts.push(group.reduce((informed, { rumours }) => informed + rumours.length, 0));
   }
   return counts;
 }
@@ -59,7 +48,11 @@ interface Curve {
   readonly rounds: number | undefined;
 }
 
-function meanCurve(count: number, rule: Rule, random: Random): Curve {
+/** By rule. Every step of a visitor runs the experiment again, and none changes these curves. */
+const crowdCurves = new Map<string, readonly Curve[]>();
+
+function meanCurve(count: number, rule: Rule): Curve {
+  const random = new SeededRandom(`crowd ${count}`);
   const all = Array.from({ length: runs }, () => spread(count, rule, random));
   const mean = (valueOf: (counts: readonly number[]) => number): number =>
     all.reduce((sum, counts) => sum + valueOf(counts), 0) / runs;
@@ -99,13 +92,15 @@ function pictureOf(curves: readonly Curve[], round: number): readonly Block[] {
   ];
 }
 
-export const protocol: Protocol<Message> = setup => {
+export const protocol: Protocol<EpidemicMessage> = setup => {
   const { names } = setup;
   const rule = {
     fanout: numberSetting(setup, 'fanout', 1, 8),
     mode: choiceSetting(setup, 'mode', ['push', 'push-pull']),
   };
-  const larger = crowds.map(count => meanCurve(count, rule, setup.random));
+  const key = `${rule.mode} ${rule.fanout}`;
+  const larger = crowdCurves.get(key) ?? crowds.map(count => meanCurve(count, rule));
+  crowdCurves.set(key, larger);
   /** By device, the round in which it learned the rumour. It is on its disk. */
   const learned = new Map<number, number>();
   let startedMs: number | undefined;
@@ -114,17 +109,18 @@ export const protocol: Protocol<Message> = setup => {
   const lastRound = (): number | undefined =>
     learned.size === names.length ? Math.max(...learned.values()) : undefined;
 
-  function start(host: Host<Message>): Process<Message> {
-    const { device } = host;
-    /** What a member learns in a round, it passes on from the next. */
-    const knew = (): boolean => (learned.get(device) ?? Infinity) < roundNow();
+  function start(host: Host<EpidemicMessage>): Process<EpidemicMessage> {
+    const { device, random } = host;
+    const member = new Epidemic({ ...rule, id: device, members: names.length, random });
+    if (learned.has(device)) member.add(rumour);
+    function send({ to, message }: EpidemicSend): void {
+      // A call that has nothing to tell only asks.
+      if (message.rumours.length === 0) host.send(to, message, 'pull', { kind: 'vote', delayMs: 200 });
+      else host.send(to, message, message.type === 'reply' ? 'reply' : 'push', { delayMs: 200 });
+    }
     function call(): void {
       host.after(roundMs - (host.nowMs % roundMs), call);
-      const round = roundNow();
-      if (round === 0 || (rule.mode === 'push' && !knew())) return;
-      for (const peer of pickPeers(device, names.length, rule.fanout, host.random))
-        if (knew()) host.send(peer, { type: 'push', round, rumour }, 'push', { delayMs: 200 });
-        else host.send(peer, { type: 'pull', round }, 'pull', { kind: 'vote', delayMs: 200 });
+      if (roundNow() > 0) member.round().forEach(send);
     }
     host.after(roundMs - (host.nowMs % roundMs), call);
     return {
@@ -134,17 +130,17 @@ export const protocol: Protocol<Message> = setup => {
           return;
         }
         startedMs = host.nowMs;
+        member.add(rumour);
         learned.set(device, 0);
         reply('ok', 'done');
       },
-      receive(from, { type }) {
+      receive(from, message) {
+        const reply = member.receive(from, message);
+        if (reply !== undefined) send(reply);
+        if (learned.has(device) || member.rumours.length === 0) return;
         const round = roundNow();
-        if (type === 'pull') {
-          if (knew()) host.send(from, { type: 'reply', round, rumour }, 'reply', { delayMs: 200 });
-        } else if (!learned.has(device)) {
-          learned.set(device, round);
-          host.note('merges', `learns the rumour in round ${round}`, `round ${round}`);
-        }
+        learned.set(device, round);
+        host.note('merges', `learns the rumour in round ${round}`, `round ${round}`);
       },
       show: () => ({
         role: learned.has(device) ? 'infected' : 'susceptible',

@@ -4,6 +4,7 @@
  */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { TraceEvent } from '../../base/trace.ts';
+import { VectorClock } from '../../clocks/vector-clock.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { SyncChecker } from '../../sim/checker.ts';
 import { epochMs } from '../../sim/device-clock.ts';
@@ -22,9 +23,14 @@ function tick(device: DeviceIndex, nowMs: number, inputs: readonly [Stamps, ...S
     nowMs,
     maxOf(({ hybrid }) => hybrid.wallMs),
   );
+  const [own, received] = [new Map(inputs[0].vector.entries()), inputs[1]?.vector.entries()];
+  const vector =
+    received === undefined
+      ? VectorClock.send(own, device)
+      : VectorClock.receive(own, device, new Map(received));
   return {
     lamport: maxOf(({ lamport }) => lamport) + 1,
-    vector: inputs[0].vector.map((_, at) => maxOf(({ vector }) => vector[at] ?? 0) + Number(at === device)),
+    vector: [...vector.values()],
     hybrid: { wallMs, logical: maxOf(({ hybrid }) => (hybrid.wallMs === wallMs ? hybrid.logical + 1 : 0)) },
   };
 }

@@ -7,6 +7,9 @@ export type { Member, MemberState } from '../../membership/table.ts';
 export { PhiAccrual } from '../../membership/phi-accrual.ts';
 export type { PhiConfig } from '../../membership/phi-accrual.ts';
 
+export { Epidemic } from './epidemic.ts';
+export type { EpidemicConfig, EpidemicMessage, EpidemicSend } from './epidemic.ts';
+
 export { MerkleTree } from '../../sync/merkle-tree.ts';
 export { answerWalk, beginWalk, keysOf } from '../../sync/merkle-walk.ts';
 export type { WalkAnswer } from '../../sync/merkle-walk.ts';

@@ -50,9 +50,13 @@ function touchedBy(plant: Plant, importers: ReadonlyMap<string, readonly string[
   return touched;
 }
 
-export function planting(plants: readonly Plant[], entry: string): Plugin {
-  const modules = modulesOf(entry);
-  const byName = new Map(plants.map(plant => [plant.name, { plant, touched: touchedBy(plant, modules) }]));
+export function planting(plants: readonly { readonly plant: Plant; readonly entry: string }[]): Plugin {
+  const byName = new Map(
+    [...Map.groupBy(plants, ({ entry }) => entry)].flatMap(([entry, own]) => {
+      const modules = modulesOf(entry);
+      return own.map(({ plant }) => [plant.name, { plant, touched: touchedBy(plant, modules) }] as const);
+    }),
+  );
   const split = (id: string): readonly [file: string, name: string | undefined] => {
     const [file = '', name] = id.split(query);
     return [file, name];

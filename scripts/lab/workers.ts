@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { build, type Plugin } from 'vite';
-import { bugs } from '../../src/lab/hunt/bugs.ts';
+import { bugs, type Bug } from '../../src/lab/hunt/bugs.ts';
 import { allPlants } from '../plants/by-scenario.mjs';
 import { modulesOf, nameOf, planting } from './planting.ts';
 
@@ -15,7 +15,8 @@ export const browsers = ['es2022', 'chrome120', 'firefox121', 'safari17'];
 const placesIn = (names: Readonly<Record<string, string>>): string =>
   `Object.fromEntries(Object.entries(${JSON.stringify(names)}).map(([id, name]) => [id, import.meta.env.BASE_URL + name]))`;
 
-const planted = 'src/lab/hunt/worker.ts';
+const entryOf = ({ protocol }: Bug): string =>
+  `src/lab/hunt/${protocol === undefined ? '' : `${protocol}-`}worker.ts`;
 /** Read as text, so that the configuration does not load every core. */
 const protocolNames = [
   ...readFileSync('src/lab/world/protocols.ts', 'utf8').matchAll(/protocols\/([\w-]+)\.ts'/g),
@@ -40,7 +41,7 @@ const workerEntries = {
   worker: 'src/lab/worker.ts',
   'group-worker': 'src/lab/group-worker.ts',
   ...Object.fromEntries(protocolNames.map(name => [`protocol-${name}`, `protocol:${name}`])),
-  ...Object.fromEntries(bugs.map(({ name }) => [`bug-${name}`, `${planted}?plant=${name}`])),
+  ...Object.fromEntries(bugs.map(bug => [`bug-${bug.name}`, `${entryOf(bug)}?plant=${bug.name}`])),
 };
 
 /**
@@ -65,11 +66,13 @@ export const workers: Plugin = {
   load: {
     filter: { id: /^\0virtual:lab-workers$/ },
     async handler() {
-      const plants = allPlants.filter(({ name }) => bugs.some(bug => bug.name === name));
+      const plants = allPlants.flatMap(plant =>
+        bugs.filter(({ name }) => name === plant.name).map(bug => ({ plant, entry: entryOf(bug) })),
+      );
       const built = await build({
         configFile: false,
         logLevel: 'warn',
-        plugins: [protocolWorkers, planting(plants, planted)],
+        plugins: [protocolWorkers, planting(plants)],
         build: {
           write: false,
           target: browsers,

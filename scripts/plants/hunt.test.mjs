@@ -1,8 +1,9 @@
 /** The bugs that a visitor can plant, and the hunt for schedules that show them. */
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { bugs } from '../../src/lab/hunt/bugs.ts';
+import { bugOf, bugs } from '../../src/lab/hunt/bugs.ts';
 import { hunt, play, scheduleOf } from '../../src/lab/hunt/hunt.testing.ts';
+import { protocolScheduleOf } from '../../src/lab/hunt/protocol-schedules.ts';
 import { commitSeed, share } from '../commit.mjs';
 import { bundle } from '../sim/bundle.mjs';
 import { allPlants } from './by-scenario.mjs';
@@ -11,7 +12,7 @@ import { testFound } from './suite.mjs';
 /** Two cores play twice as many in a minute. */
 const playsMax = 300;
 
-testFound(bugs, 'by a schedule that passes without it', async ({ name }) => {
+async function find({ name }) {
   const plant = allPlants.find(one => one.name === name);
   const { script, remove } = await bundle('src/lab/hunt/hunt.testing.ts', 'peerloom-hunt', plant);
   try {
@@ -19,12 +20,31 @@ testFound(bugs, 'by a schedule that passes without it', async ({ name }) => {
     const { plays, recording, verdict } = planted.hunt('0 0', name, planted.play);
     expect(plays).toBeLessThan(playsMax);
     expect(verdict.holds).toBe(false);
-    const without = play({ ...recording.experiment, rules: { voters: recording.experiment.rules.voters } });
+    const { plant: _, ...rules } = recording.experiment.rules;
+    const without = play({ ...recording.experiment, rules });
     expect(without.verdicts.filter(({ holds }) => !holds)).toEqual([]);
   } finally {
     remove();
   }
-});
+}
+const [ofReplicas, ofProtocols] = [true, false].map(is =>
+  bugs.filter(({ protocol }) => (protocol === undefined) === is),
+);
+testFound(ofReplicas, 'by a schedule that passes without it', find);
+testFound(ofProtocols, 'by a schedule that passes without it', find, ofProtocols.length);
+
+test.each(['value-of-first-promise', 'figure-8'])(
+  'without %s, no schedule of its protocol finds a violation',
+  { tags: 'rest' },
+  name => {
+    for (let n = 0; n < share(40); n++) {
+      const seed = `${String(commitSeed())} ${String(n)}`;
+      // Only a bundle has the bug: here the rule that names it has no effect.
+      const wrong = play(protocolScheduleOf(bugOf(name), seed)).verdicts.filter(({ holds }) => !holds);
+      expect([seed, wrong]).toEqual([seed, []]);
+    }
+  },
+);
 
 test('without a planted bug, no schedule finds a violation', { tags: 'slow' }, () => {
   for (let n = 0; n < share(80); n++) {

@@ -1,6 +1,7 @@
 /** An experiment's verdict is worth something only if it can say no. */
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
+import { allPlants } from './by-scenario.mjs';
 import { plants } from './raft.mjs';
 import { bundle } from '../sim/bundle.mjs';
 
@@ -23,3 +24,19 @@ test(
     }
   },
 );
+
+test.each([
+  ['paxos-by-hand', 'value-of-first-promise'],
+  ['figure-8', 'figure-8'],
+])('%s breaks as its variant says, with %s planted', { tags: 'rest' }, async (id, name) => {
+  const plant = allPlants.find(one => one.name === name);
+  const { script, remove } = await bundle('src/lab/experiments/stories.testing.ts', 'peerloom-lab', plant);
+  try {
+    const { playStory, storyOf } = await import(pathToFileURL(script).href);
+    const recording = playStory(id);
+    const tried = storyOf(id).tries.find(({ change }) => change.rules?.plant === name);
+    expect(tried.expect.isSo(recording), recording.verdicts.at(-1).words).toBe(true);
+  } finally {
+    remove();
+  }
+});

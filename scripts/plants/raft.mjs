@@ -23,6 +23,14 @@ export const plants = [
     'const granted = free && raft.log.isUpToDate(last);',
     'const granted = free;',
   ]),
+  plant('votes-by-length', 'a member compares logs by length, and ignores their last terms', 'log.ts', [
+    'return last.term > own.term || (last.term === own.term && last.index >= own.index);',
+    'return last.index >= own.index;',
+  ]),
+  plant('vote-not-saved', 'the term is written to disk without the vote', 'raft.ts', [
+    'if (hardState !== undefined) ready.hardState = hardState;',
+    'if (hardState !== undefined) ready.hardState = { ...hardState, votedFor: nobody };',
+  ]),
   plant('figure-8', 'a leader commits an entry of an older term by counting its copies', 'log.ts', [
     'if (index <= this.committed || this.term(index) !== term) return false;',
     'if (index <= this.committed) return false;',

@@ -6,7 +6,7 @@ import { readExperiment } from '../recording/read-experiment.ts';
 import type { PlayAnswer, PlayRequest, Recording, StandRequest } from '../recording/recording.ts';
 import { errorMessage } from '../base/errors.ts';
 
-interface Player {
+export interface Player {
   play(experiment: Experiment): Recording;
   /** The visitor is viewing this moment, and may act there. */
   stand?(experiment: Experiment, atMs: number): void;

@@ -27,6 +27,7 @@ const ofProtocols: Readonly<Record<string, FaultsOf>> = {
   'leader-lease': keeps,
   logoot: keeps,
   outbox: keeps,
+  paxos: keeps,
   'raft-cluster': writes,
   'raft-log': keeps,
   replication(device, { n, mode }, count) {

@@ -93,6 +93,13 @@ export const story: Story = {
       change: ownEntryArrives,
       expect: endsWith(/^Committed up to #3.*none/),
     },
+    {
+      title: 'Plant a bug: count old entries',
+      text: 'Ana now commits #2 as soon as three have it. What does Eli’s election do to that?',
+      atMs: 5400,
+      change: { rules: { protocol: { name: 'raft-log', settings: {} }, plant: 'figure-8' } },
+      expect: endsWith(/^Eli leads in term 5 without the committed entry #2/),
+    },
   ],
   questions: [
     {

@@ -28,7 +28,7 @@ export const story: Story = {
   subtitle: 'No leader at all',
   module: 'consensus',
   terms: ['Basic Paxos', 'Proposer', 'Acceptor', 'Learner', 'CASPaxos'],
-  goal: 'Run the two phases of Paxos by hand, and say why a chosen value stays chosen.',
+  goal: 'Follow the two phases of Paxos, and say why a chosen value stays chosen.',
   setup: [
     {
       atMs: 4500,
@@ -46,7 +46,11 @@ export const story: Story = {
       isRight: false,
       reply: 'Nobody has to notice it. Ana is just one of three acceptors.',
     },
-    { words: 'Two round trips, as always.', isRight: true, reply: 'Two of three acceptors are enough.' },
+    {
+      words: 'Two round trips, if nobody competes.',
+      isRight: true,
+      reply: 'Two of three acceptors are enough.',
+    },
     {
       words: 'Until Ana is back.',
       isRight: false,
@@ -61,7 +65,7 @@ export const story: Story = {
     },
     {
       atMs: 5365,
-      text: 'Phase 2. With promises from a majority she sends *accept*. Two acceptors have accepted, so the value is chosen. The replies make Cleo a *learner* of that.',
+      text: 'Phase 2. With promises from a majority she sends *accept*. An acceptor accepts unless it has promised a higher ballot. Two do, so the value is chosen. The replies make Cleo a *learner* of that.',
       highlight: /^accept/,
       isKey: true,
     },
@@ -73,7 +77,7 @@ export const story: Story = {
     },
     {
       atMs: 9310,
-      text: 'Bo retries with a higher ballot. The promises report Cleo’s value, and he must carry that on instead of his own. So a chosen value stays chosen.',
+      text: 'Bo retries with a higher ballot. Of the values that the promises report, he must propose the one with the highest ballot: Cleo’s. Only if there is none may he use his own. So a chosen value stays chosen.',
       highlight: /^promise/,
     },
   ],
@@ -109,7 +113,7 @@ export const story: Story = {
   ],
   questions: [
     {
-      asks: 'Why must a proposer adopt a value that a promise reports?',
+      asks: 'Why must a proposer adopt the reported value with the highest ballot?',
       answer: 'That value may already be chosen, and the proposer cannot tell.',
     },
   ],

@@ -24,6 +24,7 @@ import { story as noLeader } from './no-leader.ts';
 import { story as oneLies } from './one-lies.ts';
 import { story as oneSentence } from './one-sentence.ts';
 import { story as outbox } from './outbox.ts';
+import { story as paxosByHand } from './paxos-by-hand.ts';
 import { story as quorumOverlap } from './quorum-overlap.ts';
 import { story as raftPlayground } from './raft-playground.ts';
 import { story as readRepair } from './read-repair.ts';
@@ -52,6 +53,7 @@ export const stories: readonly Story[] = [
   fourFailures,
   youAreTheNetwork,
   noLeader,
+  paxosByHand,
   logRepair,
   figure8,
   raftPlayground,

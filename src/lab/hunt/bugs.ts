@@ -12,6 +12,8 @@ export interface Bug {
   readonly says: Prose;
   /** For a visitor who searches by hand. */
   readonly hint: Prose;
+  /** The protocol on which it is hunted. Undefined: whole replicas. */
+  readonly protocol?: 'paxos' | 'raft-log';
 }
 
 export const bugs: readonly Bug[] = [
@@ -62,6 +64,41 @@ export const bugs: readonly Bug[] = [
     title: 'Forgotten too soon',
     says: 'Words that were deleted are forgotten at once, with the place where they stood.',
     hint: 'What if someone was just writing in the middle of them?',
+  },
+  {
+    name: 'value-of-first-promise',
+    protocol: 'paxos',
+    title: 'Paxos: adopting any value',
+    says: 'A proposer adopts the *first* value that a promise reports. It should take that of the highest ballot.',
+    hint: 'Leave one value at a single acceptor, and get another chosen without that one. Then ask that acceptor first.',
+  },
+  {
+    name: 'accepts-below-promise',
+    protocol: 'paxos',
+    title: 'Paxos: ignoring a promise',
+    says: 'An acceptor accepts a ballot although it has promised a higher one.',
+    hint: 'Let two proposers gather their promises before either sends accept.',
+  },
+  {
+    name: 'figure-8',
+    protocol: 'raft-log',
+    title: 'Raft: counting entries of old terms',
+    says: 'A leader commits any entry that a majority has. It should count only entries of its *own* term.',
+    hint: 'Let two leaders each append #2 alone. Elect the first again, and cut it off once it has copied only that entry.',
+  },
+  {
+    name: 'vote-not-saved',
+    protocol: 'raft-log',
+    title: 'Raft: an unsaved vote',
+    says: 'A server writes its term to disk, but not whom it voted for.',
+    hint: 'Restart a voter between the requests of two candidates who cannot hear each other.',
+  },
+  {
+    name: 'votes-by-length',
+    protocol: 'raft-log',
+    title: 'Raft: voting by length',
+    says: 'A server votes for any log that is as long as its own. It should compare the *last terms* first.',
+    hint: 'A leader that is cut off can make its log as long as it likes.',
   },
 ];
 

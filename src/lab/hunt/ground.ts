@@ -1,5 +1,6 @@
 /** The starting point of a hunt for a planted bug. */
 import type { Experiment } from '../../recording/experiment.ts';
+import type { Bug } from './bugs.ts';
 
 export const place = '10 o’clock';
 
@@ -17,3 +18,15 @@ export const ground: Experiment = {
   forMs: 20_000,
   steps: [],
 };
+
+/** Where this bug is hunted, with the bug planted. A bare protocol has longer, since a visitor takes each step. */
+export function groundOf({ name: plant, protocol }: Pick<Bug, 'name' | 'protocol'>): Experiment {
+  if (protocol === undefined) return { ...ground, rules: { ...ground.rules, plant } };
+  return {
+    ...ground,
+    rules: { protocol: { name: protocol, settings: {} }, plant },
+    text: '',
+    places: [],
+    forMs: 60_000,
+  };
+}

@@ -5,6 +5,8 @@
  */
 import type { Experiment, Step } from '../../recording/experiment.ts';
 import type { Recording, Verdict } from '../../recording/recording.ts';
+import { bugOf } from './bugs.ts';
+import { protocolScheduleOf } from './protocol-schedules.ts';
 import { scheduleOf } from './schedule.ts';
 
 /** The run continues this long, so that the consequence is visible. */
@@ -49,8 +51,10 @@ export function hunt(
     report({ plays, steps: (shown ?? least)?.recording.experiment.steps.length });
     return shown;
   };
+  const bug = bugOf(plant);
   for (let n = 0; least === undefined; n++) {
-    const schedule = scheduleOf(`${seed} ${String(n)}`);
+    const own = `${seed} ${String(n)}`;
+    const schedule = bug?.protocol === undefined ? scheduleOf(own) : protocolScheduleOf(bug, own);
     least = shows(plant === undefined ? schedule : { ...schedule, rules: { ...schedule.rules, plant } });
   }
   least = shrunk(least, shows);

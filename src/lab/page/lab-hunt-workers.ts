@@ -2,8 +2,10 @@
  * Hunts for a schedule that shows a bug, in as many Workers as there are cores. The first that finds one
  * stops them all.
  */
+import { bugOf } from '../hunt/bugs.ts';
+import { groundOf } from '../hunt/ground.ts';
 import type { Found, Progress } from '../hunt/hunt.ts';
-import type { HuntMessage, HuntRequest } from '../hunt/worker.ts';
+import type { HuntMessage, HuntRequest } from '../hunt/answer.ts';
 import { workerFor } from './worlds.ts';
 
 /** More would only heat the machine. */
@@ -30,7 +32,7 @@ export const startHunt: StartHunt = (plant, round, { went, found, failed }) => {
     steps: progress.find(({ steps }) => steps !== undefined)?.steps,
   });
   for (let n = 0; n < count; n++) {
-    const worker = workerFor({ plant });
+    const worker = workerFor(groundOf({ ...bugOf(plant), name: plant }).rules);
     workers.push(worker);
     worker.addEventListener('message', ({ data }: MessageEvent<HuntMessage>) => {
       progress[n] = { plays: data.plays, steps: data.steps };

@@ -23,6 +23,12 @@ type Hunt =
   | ({ readonly type: 'over' } & Found)
   | { readonly type: 'failed'; readonly reason: string };
 
+const moves = {
+  replicas: 'Partition, crash, book and write.',
+  paxos: 'Click a device to pick a round, and to send its messages one by one.',
+  'raft-log': 'Time servers out, write, cut links, crash and restart.',
+} as const;
+
 @customElement('lab-hunt')
 export class LabHunt extends LitElement {
   static override styles = [base, storyStyles, styles];
@@ -144,7 +150,7 @@ export class LabHunt extends LitElement {
         ></ws-switch>
       </p>
       <p>
-        Can you find a schedule that shows it? Partition, crash, book and write. The sentence at the bottom
+        Can you find a schedule that shows it? ${moves[bug.protocol ?? 'replicas']} The sentence at the bottom
         says when you have it.
       </p>
       <details>

@@ -3,7 +3,7 @@
  * experiment.
  */
 import { bugOf } from '../hunt/bugs.ts';
-import { ground } from '../hunt/ground.ts';
+import { ground, groundOf } from '../hunt/ground.ts';
 import type { Entry, Story } from '../story.ts';
 import { linkTo, notPlayed, openLink, type OpenedLink } from '../../recording/link.ts';
 import type { Recording } from '../../recording/recording.ts';
@@ -98,8 +98,7 @@ export async function start(
     page.bug = bug ?? 'all';
     if (name !== undefined && bug === undefined)
       page.notice = 'There is no bug of this name. Here are those that can be planted.';
-    const rules = bug === undefined ? ground.rules : { ...ground.rules, plant: bug.name };
-    const recording = await worlds.play({ ...ground, rules });
+    const recording = await worlds.play(bug === undefined ? ground : groundOf(bug));
     if (mine === visit) page.show(recording, recording.beginsMs);
   };
   const showLesson = async (): Promise<void> => {

@@ -3,6 +3,7 @@ import { workers } from 'virtual:lab-workers';
 import { scriptUrl } from '../../ui/trusted.ts';
 import type { Experiment, Rules } from '../../recording/experiment.ts';
 import type { PlayAnswer, PlayRequest, Recording, StandRequest } from '../../recording/recording.ts';
+import { bugOf } from '../hunt/bugs.ts';
 
 export type Stand = (experiment: Experiment, atMs: number) => void;
 
@@ -14,8 +15,8 @@ interface Waiting {
 
 /** Whole replicas, a consensus engine, a protocol, or the code with a bug planted in it. */
 const nameOf = ({ plant, group, protocol }: Rules): string => {
+  if (plant !== undefined && bugOf(plant)?.protocol === protocol?.name) return `bug-${plant}`;
   if (protocol !== undefined) return `protocol-${protocol.name}`;
-  if (plant !== undefined) return `bug-${plant}`;
   return group === undefined ? 'worker' : 'group-worker';
 };
 function urlOf(rules: Rules): string {

@@ -30,7 +30,21 @@ export const protocol: Protocol<Uint8Array> = setup => {
   /** The term of each index that any server has committed. */
   const committed = new Map([[1, 1]]);
   const overwritten = new Set<string>();
-  let lost: number | undefined;
+  /** By index: the term in which it was first committed. By term: its leader. */
+  const committedIn = new Map<number, number>();
+  const leaders = new Map<number, number>();
+  let violation: string | undefined;
+
+  /** Election safety and leader completeness, from figure 3 of the paper. */
+  function checkLeader(device: number, term: number, disk: MemoryLogStorage): void {
+    const [name, earlier] = [names[device] ?? '', leaders.get(term) ?? device];
+    if (earlier !== device)
+      violation ??= `Term ${term} has two leaders: ${names[earlier] ?? ''} and ${name}.`;
+    leaders.set(term, device);
+    for (const [index, inTerm] of committedIn)
+      if (inTerm < term && (index > disk.lastIndex || disk.term(index) !== committed.get(index)))
+        violation ??= `${name} leads in term ${term} without the committed entry #${index}.`;
+  }
 
   function start(host: Host<Uint8Array>, disk: MemoryLogStorage): Process<Uint8Array> {
     const { device, random } = host;
@@ -55,7 +69,9 @@ export const protocol: Protocol<Uint8Array> = setup => {
         for (const message of ready.messages)
           sendRaft(host, message, { names, delayMs, words: textOf(message) });
         for (const { index, term } of ready.committed) {
-          if ((committed.get(index) ?? term) !== term) lost ??= index;
+          if ((committed.get(index) ?? term) !== term)
+            violation ??= `Two different entries were committed at #${index}.`;
+          if (!committed.has(index)) committedIn.set(index, raft.term);
           committed.set(index, term);
           writes.get(index)?.(term);
         }
@@ -65,8 +81,10 @@ export const protocol: Protocol<Uint8Array> = setup => {
         showsCandidacy = false;
         host.clearAnswer();
       }
-      if (raft.isLeader && ledTerm < raft.term)
-        host.note('leads', `leads in term ${(ledTerm = raft.term)}`, 'leader');
+      if (!raft.isLeader || ledTerm === raft.term) return;
+      ledTerm = raft.term;
+      host.note('leads', `leads in term ${ledTerm}`, 'leader');
+      checkLeader(device, ledTerm, disk);
     }
     const tick = (): void => {
       raft.tick();
@@ -114,11 +132,10 @@ export const protocol: Protocol<Uint8Array> = setup => {
     },
     panel: () => [logsPicture(setup, { disks, rafts })],
     verdict: () => ({
-      holds: lost === undefined,
+      holds: violation === undefined,
       words:
-        lost === undefined
-          ? `Committed up to #${committed.size}. Overwritten before they were committed: ${[...overwritten].join(', ') || 'none'}.`
-          : `Two different entries were committed at #${lost}.`,
+        violation ??
+        `Committed up to #${committed.size}. Overwritten before they were committed: ${[...overwritten].join(', ') || 'none'}.`,
     }),
   };
 };

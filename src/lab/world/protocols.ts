@@ -12,6 +12,7 @@ import { protocol as leaderLease } from '../protocols/leader-lease.ts';
 import { protocol as logoot } from '../protocols/logoot.ts';
 import { protocol as models } from '../protocols/models.ts';
 import { protocol as outbox } from '../protocols/outbox.ts';
+import { protocol as paxos } from '../protocols/paxos.ts';
 import { protocol as raftCluster } from '../protocols/raft-cluster.ts';
 import { protocol as raftLog } from '../protocols/raft-log.ts';
 import { protocol as replication } from '../protocols/replication.ts';
@@ -33,6 +34,7 @@ export const protocols: Readonly<Record<string, Protocol>> = {
   isolation,
   models,
   outbox,
+  paxos,
   'interval-tree-clocks': intervalTreeClocks,
   'leader-lease': leaderLease,
   logoot,

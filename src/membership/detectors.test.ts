@@ -78,6 +78,18 @@ test('[MEM2] an outage is not sampled as a heartbeat interval, and does not dela
   expect(phi.phi(82_500)).toBeGreaterThan(8);
 });
 
+test.each([2500, 4000])('[MEM2] a lasting slowdown from 1 s to %d ms is learned', intervalMs => {
+  const phi = new PhiAccrual(config, 0);
+  for (let at = 0; at <= 120_000; at += 1000) phi.heartbeat(at);
+  const alarms: number[] = [];
+  for (let beat = 1; beat <= 200; beat++) {
+    if (phi.phi(120_000 + beat * intervalMs) > 8) alarms.push(beat);
+    phi.heartbeat(120_000 + beat * intervalMs);
+  }
+  expect(alarms.filter(beat => beat > 12)).toEqual([]);
+  expect(phi.meanMs).toBe(intervalMs);
+});
+
 test('[MEM2] a long interval interrupted by a non-heartbeat message is not sampled', () => {
   const phi = new PhiAccrual(config, 0);
   for (let at = 0; at <= 50_000; at += 1000) phi.heartbeat(at);

@@ -8,11 +8,14 @@
  * reaches phi 1, and one in a hundred million reaches phi 8.
  *
  * Three things are as in Pekko. A logistic function approximates the tail of the normal
- * distribution (its error is below 0.014 %). The deviation has a floor, since a perfectly regular
- * link would condemn the first late timer. And a pause is allowed on top. There are three
- * departures. Times are whole milliseconds, so sums are exact. One formula stays finite for any
- * silence. And after sleep the window starts afresh (`reset`), since what we missed while we slept
- * says nothing about the line.
+ * distribution. Its absolute error is below 0.014 %, but far out it overstates phi: it gives 8 where the
+ * normal tail is one in 11.5 million. The deviation has a floor, since a perfectly regular link would
+ * condemn the first late timer. And a pause is added to the mean, so the odds above hold only beyond it.
+ *
+ * Further departures. Times are whole milliseconds, so sums are exact. One formula stays finite for any
+ * silence. After sleep the window starts afresh (`reset`), since what we missed while we slept says
+ * nothing about the line. Outages are not sampled unless they keep coming (`sampleBelow`). And a sample
+ * is capped at three deviations.
  */
 import { checkType } from '../base/arguments.ts';
 import { assert } from '../base/assert.ts';
@@ -27,7 +30,7 @@ export interface PhiConfig {
   readonly firstIntervalMs: number;
   /**
    * An interval that ends a silence this improbable is no sample: it was an outage, and would
-   * excuse the next one.
+   * excuse the next one. From the third in a row on, the line has become slower, and they count.
    */
   readonly sampleBelow: number;
 }
@@ -37,6 +40,8 @@ export type FailureDetector = Pick<PhiAccrual, 'heardMs' | 'heartbeat' | 'alive'
 
 /** The weight of the assumed interval: as much as this many real ones. */
 const firstSamples = 16;
+/** More improbable intervals in a row than this are no outages, but a slower line. */
+const outagesMax = 2;
 
 /**
  * Phi after a silence of `elapsedMs`, for intervals with this mean and deviation. At least 0, and
@@ -75,6 +80,8 @@ export class PhiAccrual {
   #heardMs: number;
   /** Whether we saw the heartbeat that began the present interval. */
   #began = false;
+  /** How many intervals in a row have reached `sampleBelow`. */
+  #outages = 0;
 
   constructor(config: PhiConfig, nowMs: number) {
     for (const name of ['windowMax', 'deviationMinMs', 'pauseMs', 'firstIntervalMs', 'sampleBelow'] as const)
@@ -91,7 +98,8 @@ export class PhiAccrual {
 
   heartbeat(nowMs: number): void {
     const intervalMs = Math.round(nowMs - this.#heartbeatMs);
-    const outage = this.phi(nowMs) >= this.#config.sampleBelow;
+    this.#outages = this.phi(nowMs) >= this.#config.sampleBelow ? this.#outages + 1 : 0;
+    const outage = this.#outages > 0 && this.#outages <= outagesMax;
     if (this.#began && intervalMs >= 0 && !outage) this.#sample(Math.min(intervalMs, this.#intervalMaxMs));
     this.#heartbeatMs = nowMs;
     this.#began = true;
@@ -109,7 +117,7 @@ export class PhiAccrual {
   reset(nowMs: number): void {
     checkType('nowMs', nowMs, 'number');
     this.#intervals = [];
-    this.#next = this.#sum = this.#squares = 0;
+    this.#next = this.#sum = this.#squares = this.#outages = 0;
     const { firstIntervalMs } = this.#config;
     // These samples have the wanted mean and deviation. There are enough of them that one hiccup of
     // a young link does not excuse a long silence.

@@ -7,8 +7,8 @@ import { searchIn } from './search.ts';
 
 const search = searchIn(stories);
 const rows = modules.flatMap(({ id }) => systems[id]);
-/** Faults and theorems. Every other row names an algorithm, and needs an import. */
-const concepts = ['Eight fallacies', 'Omission', 'Network partition', 'FLP', 'CAP'];
+/** Fault models and theorems. Every other row names an algorithm, and needs an import. */
+const concepts = ['Eight fallacies', 'Crash-stop', 'Omission', 'Network partition', 'FLP', 'CAP'];
 
 // stories.test.ts runs each experiment, and checks that its text names its terms.
 test.each(rows)(

@@ -20,16 +20,16 @@ export const deviationMinMs = 100;
 export const pauseMs = 800;
 /**
  * From here on we probe a link, and what we have received from it contradicts no accusation. By chance, one
- * in ten intervals is as long.
+ * in ten intervals would be as long, were it not for `pauseMs`, which makes all these odds much smaller.
  */
 export const phiDoubt = 1;
 /**
- * From here on we accuse the peer: the chance is one in a hundred million. This is Pekko's own
+ * From here on we accuse the peer: nominally the chance is one in a hundred million. This is Pekko's own
  * default.
  */
 export const phiSuspect = 8;
 /**
- * An interval this improbable, one in a thousand, was an outage. It says nothing about the line,
+ * An interval this improbable, nominally one in a thousand, was an outage. It says nothing about the line,
  * and as a sample it would excuse the next outage.
  */
 export const phiOutage = 3;
@@ -39,7 +39,7 @@ export const phiOutage = 3;
 export const probeEveryMs = 500;
 /** … and ask others this often. By then they have answered with an ack or a nack. */
 export const askEveryMs = 1000;
-/** How many others we ask to probe in each round (SWIM, section 4.1). */
+/** How many others we ask to probe in each round (SWIM, section 3.1). */
 export const indirectProbesMax = 3;
 /**
  * A member that was asked to probe reports after this time that nothing came. Then the asker knows

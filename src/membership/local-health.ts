@@ -2,6 +2,8 @@
  * How much we trust ourselves (Lifeguard, section 3.1). If a tab's timers come late, or nobody answers it, it
  * also receives everybody else's messages late. So it blames itself first, and gives the others more time, up
  * to ninefold.
+ *
+ * Departure: this stretches suspicions too, where memberlist scales only its probes.
  */
 import { healthScoreMax, lateTickMs } from './config.ts';
 

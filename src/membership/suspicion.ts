@@ -3,6 +3,8 @@
  * confirms, the accuser's own line may be bad. Each independent accuser shortens the rest, along a logarithm,
  * so the first counts most (Dadgar, Phillips, Currey, *Lifeguard: local health awareness for more accurate
  * failure detection*, 2018, section 3.2; memberlist's `suspicion.go`).
+ *
+ * Departure: the timeouts are fixed, where memberlist's grow with the logarithm of the group's size.
  */
 import type { ReplicaId } from '../base/ids.ts';
 

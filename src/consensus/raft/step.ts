@@ -1,6 +1,10 @@
 /**
  * Handles one message. First its term may change the role, then the role handles the message
  * (Ongaro's thesis, figure 3.1, rules for all servers).
+ *
+ * Two departures, as in etcd, which affect only liveness. Most requests of an old term are dropped, where the
+ * figure refuses them. And any higher term resets the election timer, where the figure resets it only for
+ * the leader's appends and for a granted vote.
  */
 import { assertNever } from '../../base/assert.ts';
 import { nobody } from '../member.ts';

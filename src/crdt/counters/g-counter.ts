@@ -1,8 +1,10 @@
 /**
  * A counter that only grows (G-Counter; Shapiro, Preguiça, Baquero, Zawirski 2011, "A comprehensive
- * study of convergent and commutative replicated data types", section 3.1.1). It is
- * operation-based: an operation says how much to add, and its id makes a repeat harmless. If
- * everybody overwrote one shared number, all but one of several concurrent counts would be lost.
+ * study of convergent and commutative replicated data types", section 3.1.2). If everybody
+ * overwrote one shared number, all but one of several concurrent counts would be lost.
+ *
+ * Departure: it is operation-based, like the counter of section 3.1.1. An operation says how much to
+ * add, and its id makes a repeat harmless. `state-based/counters.ts` has the paper's form.
  */
 import { assert } from '../../base/assert.ts';
 import type { Applied, Context } from '../context.ts';

@@ -2,6 +2,8 @@
  * A counter that goes up and down (PN-Counter; Shapiro et al. 2011, section 3.1.3). For each
  * replica there are two sums that only grow: what it counted up, and what it counted down. The
  * value is the difference of their totals.
+ *
+ * Departure: it sends operations, where the paper merges states, as `state-based/counters.ts` does.
  */
 import { assert } from '../../base/assert.ts';
 import type { Applied, Context } from '../context.ts';

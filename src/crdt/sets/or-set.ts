@@ -1,8 +1,9 @@
 /**
  * A set whose values come and go, where an addition wins over a removal that had not seen it
  * (Observed-Remove Set). If the last writer decided about each value, clocks would have to agree.
- * The first OR-Set (Shapiro et al. 2011, section 3.3.5) kept a tombstone for every removed
- * addition, for ever.
+ * The first OR-Set (Shapiro et al. 2011, section 3.3.5) deletes the tagged additions that a removal
+ * has observed, and relies on causal delivery without repeats. A plain state-based one
+ * (`state-based/sets.ts`) keeps a tombstone for every removed addition, for ever.
  *
  * This is the optimized one (Bieniusa, Zawirski, Preguiça, Shapiro, Baquero, Balegas, Duarte 2012,
  * "An optimized conflict-free replicated set", figure 3): Every addition is a **dot**. A value is

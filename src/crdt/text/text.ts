@@ -1,7 +1,9 @@
 /**
- * A text that many replicas edit at once, and that ends the same for all of them. It is an RGA (Roh et al.
- * 2011) whose inserts also record a side, which makes it Fugue (Weidner and Kleppmann 2023): words typed at
- * one position at the same time are never interleaved, forwards or backwards.
+ * A text that many replicas edit at once, and that ends the same for all of them: Fugue (Weidner and
+ * Kleppmann 2023). Like RGA (`rga/rga.ts`) it has ids and tombstones. Where RGA orders siblings by timestamp,
+ * Fugue gives each insert a side, and orders siblings by id. So two runs that are typed at one position at the
+ * same time stay whole, forwards or backwards. With more concurrent edits some interleaving is unavoidable,
+ * and this is not FugueMax, which has the least.
  *
  * A local edit takes effect at once and returns the operations for the log. `apply` takes those of others, in
  * any order in which each operation comes after the ones that it builds on. SPEC.md has the rules, and
@@ -48,7 +50,7 @@ export interface LoadedText {
   readonly extras: Extras | undefined;
 }
 
-/** A text CRDT: RGA with Fugue's ordering. */
+/** A text CRDT: Fugue. */
 export class Text {
   /**
    * An instance that is never dropped. When the last object of a shape goes, V8 drops the code that

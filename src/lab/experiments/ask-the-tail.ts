@@ -22,7 +22,7 @@ export const story: Story = {
   setup: [
     {
       atMs: 1350,
-      text: 'In *chain replication* a write enters at the head, **Ana**, and passes from disk to disk. It is committed at the tail, **Cleo**, whose acknowledgement travels back.',
+      text: 'In *chain replication* a write enters at the head, **Ana**, and passes from disk to disk. It is committed at the tail, **Cleo**, whose acknowledgement travels back. Then Ana answers the client.',
       highlight: /^(copy|ack)/,
       sinceMs: 1000,
     },
@@ -68,11 +68,11 @@ export const story: Story = {
   ],
   concept: {
     called:
-      'This is **chain replication**, and **CRAQ**, chain replication with apportioned queries. Both are linearizable. A write takes longer with each replica.',
+      'This is **chain replication**, and **CRAQ**, chain replication with apportioned queries. Both are linearizable. A write takes longer with each replica. The key-value store FAWN-KV keeps each range of keys on such a chain.',
     paper:
       'Van Renesse and Schneider, *Chain Replication for Supporting High Throughput and Availability*, 2004; Terrace and Freedman, *Object Storage on CRAQ*, 2009.',
     differs:
-      'In the papers a client sends a write to the head itself, and the master is replicated. Here any replica forwards a request, and the master is one node.',
+      'In the papers a client sends a write to the head itself, and the master is replicated. In the first one the tail sends the client every reply. Here any replica forwards a request and answers its own client, and the master is one node.',
     usedIn: library,
     source: 'src/toolkit/replication/primary-backup/requests.ts',
   },

@@ -116,7 +116,7 @@ export const story: Story = {
   ],
   concept: {
     called:
-      '**CAP** and **PACELC**: if there is a Partition, choose Availability or Consistency; Else, choose Latency or Consistency.',
+      '**CAP** and **PACELC**: if there is a Partition, choose Availability or Consistency; Else, choose Latency or Consistency. Synchronous, chain, CRAQ and strict 3/2/2 are **PC/EC**. Strict 3/1/1 and asynchronous reads are **PA/EL**. Sloppy 3/2/2 is **PA/EC**.',
     paper:
       'Gilbert and Lynch, *Brewer’s Conjecture*, 2002; Abadi, *Consistency Tradeoffs in Modern Distributed Database System Design*, 2012.',
     differs:

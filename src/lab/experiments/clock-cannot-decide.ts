@@ -25,10 +25,11 @@ function updateRules(timeline: Timeline, ms: number): TableBlock {
       cells: [
         `${inputsOf(({ lamport }) => String(lamport))} + 1 = ${after.lamport}`,
         `${inputsOf(vectorOf)}, own + 1 = ${vectorOf(after)}`,
+        `${(after.hybrid.wallMs / 1000).toFixed(1)}, counter ${after.hybrid.logical}`,
       ],
     };
   });
-  return { type: 'table', title: 'The update rules', columns: ['Lamport', 'vector'], rows };
+  return { type: 'table', title: 'The update rules', columns: ['Lamport', 'vector', 'hybrid'], rows };
 }
 
 /** The same three edits under four kinds of clocks. */
@@ -78,7 +79,11 @@ export const story: Story = {
     },
     {
       atMs: 7600,
-      text: 'A *hybrid logical clock* does the same and still reads like a time: Bo takes Ana’s 65.0 and counts his two events behind it.',
+      text: 'A *hybrid logical clock* keeps the highest wall time that it has seen, its own or a message’s. If that has not risen, a counter goes one above those seen with it; otherwise it is 0. Bo takes Ana’s 65.0, and counts 1, 2.',
+    },
+    {
+      atMs: 8200,
+      text: '**Cleo** writes, and her Lamport time is 1, like Ana’s. Sorting by time and then by process id breaks such ties. That gives all devices one total order, which agrees with happened-before.',
     },
     {
       atMs: 8300,
@@ -90,10 +95,10 @@ export const story: Story = {
     called:
       'These are **logical clocks**. They order events by what their authors had seen, not by the time of day.',
     paper:
-      'Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*, 1978. Kulkarni et al., *Logical Physical Clocks*, 2014.',
+      'Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*, 1978. Fidge, *Timestamps in Message-Passing Systems That Preserve the Partial Ordering*, 1988. Mattern, *Virtual Time and Global States of Distributed Systems*, 1988. Kulkarni et al., *Logical Physical Clocks*, 2014.',
     differs:
       'The clocks shown count edits and receipts, as the papers do. The app has no Lamport clock, and its vectors count only what each replica has written: they are version vectors.',
-    usedIn: 'Sync compares vector clocks, and every batch has a hybrid timestamp.',
+    usedIn: 'Sync compares version vectors, and every batch has a hybrid timestamp.',
     source: 'src/clocks/vector-clock.ts',
   },
   tries: [

@@ -84,6 +84,11 @@ export const story: Story = {
       asks: 'Why does a hybrid logical clock not help here?',
       answer: 'It orders only what messages of the system connect. The phone call carries no timestamp.',
     },
+    {
+      asks: 'Is commit wait all that a database across regions needs?',
+      answer:
+        'No. Spanner replicates each shard by Paxos, locks what a transaction touches, and runs two-phase commit across shards. Commit wait only orders the timestamps. CockroachDB has the same layers with Raft, but uses hybrid logical clocks, and retries a read that meets a timestamp within the clocks’ uncertainty.',
+    },
   ],
   controls: [
     { setting: 'uncertaintyMs', label: 'Ana’s added uncertainty, ± ms', options: [0, 250, 500, 1000] },

@@ -16,13 +16,24 @@ function stepsOf({ history }: Separation): Step[] {
 }
 const showing = (separation: Separation): Change => ({ drop: () => true, add: stepsOf(separation) });
 
-const separates = ({ edges }: Separation): Expectation => ({
-  words: edges.map(([stronger, weaker]) => `${stronger} forbids it and ${weaker} allows it`).join('; '),
+function claimOf({ edges, violates }: Separation): string {
+  const separated = edges.map(([stronger, weaker]) => `${stronger} from ${weaker}`).join(', ');
+  return [violates && `It violates ${violates}.`, separated && `It separates ${separated}.`]
+    .filter(Boolean)
+    .join(' ');
+}
+
+const separates = (separation: Separation): Expectation => ({
+  words: claimOf(separation),
   isSo: ({ frames = [] }) => {
     const [map] = frames.at(-1)?.blocks ?? [];
     const toneOf = (model: string) =>
       map?.type === 'graph' ? map.nodes.find(({ text }) => text === model)?.tone : undefined;
-    return edges.every(([stronger, weaker]) => toneOf(stronger) === 'broken' && toneOf(weaker) === 'safe');
+    const { edges, violates } = separation;
+    return (
+      (violates === undefined || toneOf(violates) === 'broken') &&
+      edges.every(([stronger, weaker]) => toneOf(stronger) === 'broken' && toneOf(weaker) === 'safe')
+    );
   },
 });
 
@@ -79,28 +90,28 @@ export const story: Story = {
     },
     {
       atMs: 5000,
-      text: 'Cleo sees Bo’s answer, and then not Ana’s question. That is not causal. Each of the four *session guarantees* still holds alone: read your writes, monotonic reads, monotonic writes, writes follow reads.',
+      text: 'Cleo sees Bo’s answer, and then not Ana’s question. That is not causal. Each of the *session guarantees* allows it alone: read your writes, monotonic reads, monotonic writes, writes follow reads. The four together do not: they make up causal consistency.',
       change: showing(separations.effect),
     },
     {
       atMs: 2600,
-      text: 'The order is partial. Write skew is linearizable but not serializable; the stale read was the opposite. Under “Try it”, every arrow has a history that separates its ends, down to *read committed* and eventual.',
+      text: 'The order is partial. Write skew is not serializable, yet linearizable once split into single reads and writes. The stale read was the opposite. Under “Try it”, every arrow has a history that separates its ends, down to *read committed*.',
       change: showing(separations.skew),
     },
   ],
   concept: {
     called:
-      '**Consistency models** form a partial order. Eventual consistency, at the bottom, promises only that reads agree once writes have stopped.',
+      '**Consistency models** form a partial order. Eventual consistency stands apart. It is a liveness property: reads agree once writes have stopped. A store that keeps a weak model may still answer an old state for ever.',
     paper: 'Biswas and Enea, *On the Complexity of Checking Transactional Consistency*, 2019.',
     differs:
-      'The paper’s levels keep the order of each session, and so does Peerloom’s checker. The map calls them “session serializable” and “session SI”, and adds plain serializability, which ignores that order.',
+      'The paper’s levels keep the order of each session, and so does Peerloom’s checker. The map calls them “session serializable” and “session SI”, and adds plain serializability, which ignores that order. The paper’s read committed also forbids seeing one write of a transaction and then missing another, so the map calls it monotonic atomic view. Ordinary read committed forbids only dirty reads and writes.',
     usedIn:
       'Documents are causal. space.store is strict serializable, and its session tokens give the four guarantees.',
     source: 'src/toolkit/consistency/transactions/axioms.ts',
   },
   tries: Object.values<Separation>(separations).map(separation => ({
     title: separation.title,
-    text: `${separation.text} It separates ${separation.edges.map(([stronger, weaker]) => `${stronger} from ${weaker}`).join(', ')}.`,
+    text: `${separation.text} ${claimOf(separation)}`,
     atMs: 900,
     change: showing(separation),
     expect: separates(separation),
@@ -109,7 +120,7 @@ export const story: Story = {
     {
       asks: 'Which models on the map can a device keep while it is offline and still writes?',
       answer:
-        'Causal and those below it, with a sticky session: the client stays with one replica. The models above need one order, which needs coordination.',
+        'Transactional causal and all below it, some only with a sticky session: the client stays with one replica. The others need one order, which needs coordination.',
     },
   ],
   view: { isPictureCentral: true },

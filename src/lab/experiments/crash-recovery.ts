@@ -33,7 +33,8 @@ export const story: Story = {
     {
       words: 'No. Two of three have failed.',
       isRight: false,
-      reply: 'In the crash-stop model, yes. But Bo returns, and only a majority at one time is needed.',
+      reply:
+        'That would be so in the crash-stop model. But Bo returns, and only a majority at one time is needed.',
     },
     {
       words: 'Yes. Bo continues from his disk.',

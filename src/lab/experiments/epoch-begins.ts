@@ -93,6 +93,11 @@ export const story: Story = {
       asks: 'Why is it safe to delete 1.3?',
       answer: 'It was never on a majority, so no client was told that it succeeded.',
     },
+    {
+      asks: 'Do ZooKeeper’s reads and watches go through Zab?',
+      answer:
+        'No, only writes do. Each server answers reads from its own copy, and fires watches as it applies the log. So a read is fast and can be stale; a client calls sync first to catch up.',
+    },
   ],
   view: logs,
   experiment: {

@@ -20,7 +20,7 @@ export const story: Story = {
   setup: [
     {
       atMs: 3800,
-      text: 'A booking counts when three of five devices have stored it. On four days **Ana** and **Cleo** both want the boat. Each day something else fails.',
+      text: 'A leader needs three of five devices to store a booking in its term. On four days **Ana** and **Cleo** both want the boat. Each day something else fails.',
     },
   ],
   question: 'On which day do two people get the boat?',
@@ -69,7 +69,7 @@ export const story: Story = {
   ],
   concept: {
     called:
-      'These are **failure models**. A majority survives devices that fall silent. One that lies takes four devices. Signatures lower that number only if message delays have a known bound.',
+      'These are **failure models**. With majorities, 2f + 1 devices survive f that fall silent. One that lies takes at least four devices, quorums above two thirds, and a Byzantine protocol. Signatures lower that number only if message delays have a known bound.',
     paper:
       'Lamport, Shostak and Pease, *The Byzantine Generals Problem*, 1982. Dwork, Lynch and Stockmeyer, *Consensus in the Presence of Partial Synchrony*, 1988.',
     differs:

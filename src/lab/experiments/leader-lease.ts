@@ -17,7 +17,7 @@ export const story: Story = {
   setup: [
     {
       atMs: 1600,
-      text: '**Ana** leads. With each heartbeat the others promise not to vote for a second. So for 0.8 s she has a *leader lease*, and answers reads without sending anything.',
+      text: '**Ana** leads. With each heartbeat the others promise not to vote for the next 1 s. So for 0.8 s she has a *leader lease*, and answers reads without sending anything.',
     },
     {
       atMs: 2600,

@@ -22,7 +22,7 @@ export const story: Story = {
     },
     {
       atMs: 2800,
-      text: 'Checking the previous entry gives *log matching*: two logs with the same term at one index are equal up to there. Committing is a separate rule: x is committed once a majority has it.',
+      text: 'Checking the previous entry gives *log matching*: two logs with the same term at one index are equal up to there. Committing is a separate rule: an entry of the leader’s own term is committed once a majority has it.',
       highlight: /^success/,
       sinceMs: 2200,
     },

@@ -13,7 +13,10 @@ export const models = {
   prefix: { x: 70, y: 102, level: 'prefix' },
   'transactional causal': { x: 70, y: 132, level: 'causal' },
   'read atomic': { x: 70, y: 162, level: 'read-atomic' },
-  'read committed': { x: 70, y: 192, level: 'read-committed' },
+  // Biswas and Enea's read committed, which is stronger than the usual one.
+  'monotonic atomic view': { x: 70, y: 192, level: 'read-committed' },
+  // It forbids only reading what is not committed, which this store never serves.
+  'read committed': { x: 70, y: 222, level: undefined },
   linearizable: { x: 225, y: 42, level: 'strict-serializable', isSplit: true },
   sequential: { x: 225, y: 87, level: 'serializable', isSplit: true },
   causal: { x: 225, y: 147, level: 'causal', isSplit: true },
@@ -21,8 +24,9 @@ export const models = {
   MR: { x: 202, y: 187, level: 'monotonic-reads', isSplit: true },
   MW: { x: 238, y: 187, level: 'monotonic-writes', isSplit: true },
   WFR: { x: 278, y: 187, level: 'writes-follow-reads', isSplit: true },
-  // It promises only that reads agree in the end, which no finite history contradicts.
-  eventual: { x: 190, y: 228, level: undefined },
+  // It promises only that reads agree in the end, which no finite history contradicts. No arrow leads
+  // here: a store that answers its initial state to all but the writer would keep the weak models, and not this.
+  eventual: { x: 225, y: 222, level: undefined },
 } as const;
 export type Model = keyof typeof models;
 
@@ -33,6 +37,8 @@ export interface Separation {
   readonly history: readonly string[];
   /** Edges whose stronger end forbids it, and whose weaker end allows it. */
   readonly edges: readonly (readonly [stronger: Model, weaker: Model])[];
+  /** A model without a weaker one on the map, which forbids it. */
+  readonly violates?: Model;
 }
 
 export const separations = {
@@ -87,7 +93,7 @@ export const separations = {
     text: 'Bo sees half of Ana’s transaction.',
     history: ['Ana w x1, w y1', 'Bo r y0, r x1'],
     edges: [
-      ['read atomic', 'read committed'],
+      ['read atomic', 'monotonic atomic view'],
       ['transactional causal', 'causal'],
     ],
   },
@@ -95,33 +101,34 @@ export const separations = {
     title: 'A transaction vanishes',
     text: 'Bo has seen Ana’s transaction, and his next read is from before it.',
     history: ['Ana w x1, w y1', 'Bo r x1, r y0'],
-    edges: [['read committed', 'eventual']],
+    edges: [['monotonic atomic view', 'read committed']],
   },
   own: {
     title: 'Read your writes (RYW)',
     text: 'Ana does not see her own write.',
     history: ['Ana w x1', 'Ana r x0'],
-    edges: [
-      ['RYW', 'eventual'],
-      ['session serializable', 'serializable'],
-    ],
+    edges: [['session serializable', 'serializable']],
+    violates: 'RYW',
   },
   back: {
     title: 'Monotonic reads (MR)',
     text: 'Bo’s second read goes back in time.',
     history: ['Ana w x1', 'Bo r x1', 'Bo r x0'],
-    edges: [['MR', 'eventual']],
+    edges: [],
+    violates: 'MR',
   },
   reordered: {
     title: 'Monotonic writes (MW)',
     text: 'Bo sees Ana’s second write without her first.',
     history: ['Ana w x1', 'Ana w y1', 'Bo r y1, r x0'],
-    edges: [['MW', 'eventual']],
+    edges: [],
+    violates: 'MW',
   },
   unfounded: {
     title: 'Writes follow reads (WFR)',
     text: 'Cleo sees Bo’s write without what he had read before it.',
     history: ['Ana w x1', 'Bo r x1', 'Bo w y1', 'Cleo r y1, r x0'],
-    edges: [['WFR', 'eventual']],
+    edges: [],
+    violates: 'WFR',
   },
 } as const satisfies Record<string, Separation>;

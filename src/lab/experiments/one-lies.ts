@@ -49,7 +49,7 @@ export const story: Story = {
   explanation: [
     {
       atMs: 6850,
-      text: 'In *Tendermint* a value needs three of four votes, twice: prevote and precommit. “Boat for Ana” has those of Ana, Bo and Dov.',
+      text: 'In *Tendermint* a value needs three of four votes, twice: prevote and precommit. “Boat for Ana” has those of Ana, Bo and Dov. A round without a decision is followed by another, with the next proposer.',
       highlight: /^precommit boat/,
     },
     {
@@ -66,7 +66,7 @@ export const story: Story = {
   ],
   concept: {
     called:
-      'This is **Byzantine fault tolerance**. With 3f + 1 members, any two quorums of 2f + 1 share an honest one.',
+      'This is **Byzantine fault tolerance**. With 3f + 1 members, any two quorums of 2f + 1 share an honest one. Between rounds, **locks** keep it safe: a member that precommits a value is locked on it, and prevotes for another only if a later round gave that one a quorum of prevotes.',
     paper: 'Buchman, Kwon and Milosevic, *The Latest Gossip on BFT Consensus*, 2018.',
     differs:
       'The paper assumes a gossip layer, and weighs votes by voting power. The library passes votes on itself, and gives each member one vote.',

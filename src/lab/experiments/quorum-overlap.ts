@@ -79,7 +79,7 @@ export const story: Story = {
   ],
   concept: {
     called:
-      'These are **read and write quorums**. If **R + W > N** they overlap, and no read is stale. That is still weaker than linearizability.',
+      'These are **read and write quorums**. If **R + W > N** they overlap, and no read is stale. That holds with strict quorums, and is still weaker than linearizability. Cassandra and Riak let each request choose its R or W.',
     paper:
       'Gifford, *Weighted Voting for Replicated Data*, 1979; Bailis et al., *Probabilistically Bounded Staleness*, 2012.',
     differs:

@@ -56,7 +56,7 @@ export const story: Story = {
       'This is **Raft**, by figure 2 of its paper: a replicated state machine in which one leader orders all commands. Members change one at a time.',
     paper: `${raftPaper}. Pre-vote and single-server changes: Ongaro, *Consensus: Bridging Theory and Practice*, 2014.`,
     differs:
-      'These servers run Peerloom’s core, which follows etcd in three things. A heartbeat is a message of its own, not an empty AppendEntries. The commit index is stored, not volatile. A new configuration counts once it is committed, not once it is appended.',
+      'These servers run Peerloom’s core, which mostly follows etcd. A heartbeat is a message of its own, not an empty AppendEntries. The commit index is stored, not volatile. A new configuration counts once it is applied, not once it is appended. A follower forwards a request, where the paper redirects the client. A candidate gives up when a majority refuses it. A refused AppendEntries carries a hint of where the logs may match.',
     usedIn: 'The group that confirms bookings.',
     source: 'src/consensus/raft/raft.ts',
   },

@@ -107,6 +107,11 @@ export const story: Story = {
       answer: 'Behind the last step that can be refused, the pivot. From there on, steps are only retried.',
     },
     {
+      asks: 'A saga has no isolation. How can others tell that the boat may yet be given back?',
+      answer:
+        'By a *semantic lock*: the step marks its record as pending, and the saga’s end or its compensation clears the mark. Others wait, or treat the record as provisional.',
+    },
+    {
       asks: 'Why is the refused payment compensated too?',
       answer: 'An earlier attempt of it may still be on its way. The compensation bars it.',
     },

@@ -58,7 +58,7 @@ export const story: Story = {
     },
     {
       atMs: 12_500,
-      text: 'The same run with *Raft*. Its *election restriction* lets Bo refuse his vote to a shorter log, so Bo leads instead.',
+      text: 'The same run with *Raft*. Its *election restriction* makes Bo refuse his vote to a less up-to-date log: the last term counts first, and then the length. So Bo leads instead.',
       highlight: /refused/,
       sinceMs: 8000,
       change: withRaft,

@@ -42,7 +42,7 @@ export const story: Story = {
   explanation: [
     {
       atMs: 39_000,
-      text: 'The timeout keeps suspecting Cleo, who is alive. *Phi accrual* learns each link’s intervals, and asks how unlikely a silence is: phi 8 means one in a hundred million.',
+      text: 'The timeout keeps suspecting Cleo, who is alive. *Phi accrual* learns each link’s intervals, and asks how unlikely a silence is. By the paper, phi 8 is one in a hundred million; these bars allow 0.8 s on top.',
     },
     {
       atMs: 42_700,
@@ -51,7 +51,7 @@ export const story: Story = {
     },
     {
       atMs: 45_000,
-      text: 'A timeout of four seconds has no false alarms either, but is slower than phi. No number is as good as phi in both columns.',
+      text: 'A timeout of four seconds has no false alarms either. It is slower than phi for Bo, but would be quicker for Cleo. No detector is both quick and never wrong. Phi picks a timeout for each link.',
       change: { settings: { timeoutMs: 4000 } },
     },
   ],
@@ -60,7 +60,7 @@ export const story: Story = {
       'This is the **phi accrual failure detector**: a timeout that adapts to each link. It pays by being slower where a link is erratic.',
     paper: 'Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector*, 2004.',
     differs:
-      'In the paper each application picks its own threshold. Peerloom uses 8, and asks other members before it suspects one.',
+      'In the paper each application picks its own threshold. Peerloom uses 8, and asks other members before it suspects one. It adds 0.8 s to the mean interval, counts the deviation as at least 0.1 s, and approximates the normal tail, so its phi is not the paper’s probability. Phi too has false alarms in some runs.',
     usedIn: 'On every link, to show who is online.',
     source: 'src/membership/phi-accrual.ts',
   },
@@ -74,14 +74,17 @@ export const story: Story = {
     },
     {
       title: 'Crash Cleo instead',
-      text: 'Phi has learned to be patient with her link. How long does it take now?',
+      text: 'Phi has learned to be patient with her link. Is it still quicker than a timeout of four seconds?',
       atMs: 39_000,
       change: {
         drop: ({ type }) => type === 'kill',
         add: [{ atMs: crashMs, type: 'kill', device: cleo }],
+        settings: { timeoutMs: 4000 },
         forMs: 52_000,
       },
-      expect: endsWith(/^Phi: 0 false alarms, crash noticed after [4-9]/),
+      expect: endsWith(
+        /^Phi: 0 false alarms, crash noticed after 6\.\d s\. Timeout of 4\.0 s: 0 false alarms, crash noticed after 5/,
+      ),
     },
   ],
   questions: [

@@ -35,12 +35,13 @@ export const story: Story = {
     {
       words: 'Ana. She was first.',
       isRight: false,
-      reply: 'A booking counts when three of the five devices have stored it. Ana’s side has two.',
+      reply:
+        'A leader needs three of the five devices to store a booking in its own term. Ana’s side has two.',
     },
     {
       words: 'Cleo. Her side has three devices.',
       isRight: true,
-      reply: 'A booking counts when three of the five devices have stored it.',
+      reply: 'A leader needs three of the five devices to store a booking in its own term.',
     },
     {
       words: 'Both, until the sides meet.',
@@ -61,14 +62,14 @@ export const story: Story = {
     },
     {
       atMs: 8050,
-      text: 'Eli replicates Cleo’s booking. When a *quorum* of three has stored it, it is committed, and Cleo reads *Confirmed*.',
+      text: 'Eli replicates Cleo’s booking. It is of his own term, so when a *quorum* of three has stored it, it is committed, and Cleo reads *Confirmed*.',
       highlight: /^(AppendEntries #|success)/,
       sinceMs: 7900,
       isKey: true,
     },
     {
       atMs: 12_000,
-      text: 'Ana’s side can never gather three, so her request waits. Any two quorums share a device, which does not say yes twice. That is why there cannot be two winners.',
+      text: 'Ana’s side can never gather three, so her request waits. Any two quorums share a device. It votes only for a leader whose log is as up to date as its own, so every later leader has Cleo’s booking.',
     },
     {
       atMs: 15_300,
@@ -123,7 +124,8 @@ export const story: Story = {
   questions: [
     {
       asks: 'Could the two sides ever both say yes?',
-      answer: 'No. Both need three of the same five, so at least one device would have to say yes twice.',
+      answer:
+        'No. Both need three of the same five, so they would share a device. It may say yes again in a later term, but only to a leader that has every committed booking.',
     },
     {
       asks: 'Why five devices, and not four?',

@@ -82,7 +82,7 @@ export const story: Story = {
   ],
   concept: {
     called:
-      'This is **three-phase commit**. It never blocks if silence always means a crash. Real networks do not promise that, so real systems replicate the coordinator by consensus instead.',
+      'This is **three-phase commit**. While one participant stays up it never blocks, if silence always means a crash. Real networks do not promise that, so real systems replicate the coordinator by consensus instead.',
     paper: 'Skeen, *Nonblocking Commit Protocols*, 1981.',
     differs:
       'The paper assumes that the network never fails, and that crashes are detected reliably. The library detects them by timeouts, which is why a partition can split it.',

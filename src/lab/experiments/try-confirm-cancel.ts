@@ -97,7 +97,8 @@ export const story: Story = {
   questions: [
     {
       asks: 'What does a reservation give that a saga’s step does not?',
-      answer: 'Others see the boat as held, and never as booked by a trip that then does not happen.',
+      answer:
+        'Others see the boat as held, and not as booked by a trip that then does not happen, unless a reservation expires between two confirms. Then a person must repair it.',
     },
   ],
   controls: [{ setting: 'last', label: 'The cabin', options: ['accepts', 'refuses', 'stalls'] }],

@@ -63,8 +63,9 @@ export const story: Story = {
   concept: {
     called:
       'This is **two-phase commit**: always atomic, but blocking. With **presumed abort** the coordinator logs only commits, and answers “abort” about anything else.',
-    paper: 'Gray and Lamport, *Consensus on Transaction Commit*, 2006.',
-    differs: 'The paper’s coordinator logs either decision. The library uses presumed abort.',
+    paper:
+      'Gray, *Notes on Data Base Operating Systems*, 1978. Presumed abort: Mohan, Lindsay and Obermarck, *Transaction Management in the R∗ Distributed Database Management System*, 1986.',
+    differs: 'Gray’s coordinator logs either decision. The library uses presumed abort.',
     usedIn: 'In the library only. A browser tab that never returns would block the others for good.',
     source: 'src/consensus/commit/coordinator.ts',
   },
@@ -100,7 +101,7 @@ export const story: Story = {
     {
       asks: 'Would it help if the participants asked each other?',
       answer:
-        'Only if one of them knows the decision or voted no. Here all have voted yes and heard nothing.',
+        'Only if one of them knows the decision, has voted no, or has not voted yet and can still abort. Here all have voted yes and heard nothing.',
     },
   ],
   controls: [{ setting: 'lastVotes', label: 'The train votes', options: ['yes', 'no'] }],

@@ -27,7 +27,7 @@ export const story: Story = {
     },
     {
       atMs: 2260,
-      text: 'In phase two, *prepare*, each backup tells everybody what it was given. Three matching signatures of four show that Ana gave this number to no other request.',
+      text: 'In phase two, *prepare*, each backup tells everybody what it was given. Three matching signatures of four show that no other request can gather three for this number in this view, even if Ana lies.',
       highlight: /^prepare #2/,
       sinceMs: 2100,
     },
@@ -123,7 +123,7 @@ export const story: Story = {
     {
       asks: 'Tendermint has no view change. What does it do instead?',
       answer:
-        'It changes the proposer in every round, and members carry their own locks from one round to the next.',
+        'It changes the proposer in every round, and members carry their own locks from one round to the next: one that has precommitted a value prevotes for no other, unless a later round gave that one a quorum of prevotes.',
     },
   ],
   view: {

@@ -60,7 +60,7 @@ export const story: Story = {
   ],
   concept: {
     called:
-      '**Snapshot isolation** checks only for conflicting writes, and permits **write skew**. A **serializable** history equals some serial order of its transactions.',
+      '**Snapshot isolation** checks only for conflicting writes, and permits **write skew**. A **serializable** history equals some serial order of its transactions. Snapshots come from **MVCC**, multiversion concurrency control: a write adds a version, and a transaction reads the latest from before its start.',
     paper:
       'Berenson, Bernstein, Gray, Melton, O’Neil and O’Neil, *A Critique of ANSI SQL Isolation Levels*, 1995.',
     differs:

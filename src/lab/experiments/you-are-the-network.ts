@@ -76,7 +76,7 @@ export const story: Story = {
   explanation: [
     {
       atMs: 13_100,
-      text: '*FLP*: if delays have no bound, no deterministic protocol that tolerates one crash can guarantee a decision. “Bo decides” always ends, but not if Bo crashes.',
+      text: '*FLP*: if delays have no bound, no deterministic protocol that tolerates one crash can guarantee a decision. Letting Bo alone pick the value would always end, but not if he crashes.',
       highlight: /^prepare/,
       sinceMs: 12_400,
       isKey: true,
@@ -85,6 +85,10 @@ export const story: Story = {
       atMs: 13_400,
       text: 'This *livelock* only prevents an answer, and never causes a wrong one. As soon as the network is fair, one value is chosen.',
       highlight: /^accept/,
+    },
+    {
+      atMs: 13_500,
+      text: 'FLP’s model is *asynchronous*: delays have no bound. In a *synchronous* one, a known bound always holds, so silence proves a crash. Under *partial synchrony* a bound holds from some unknown time on. Paxos and Raft need that to make progress.',
     },
     {
       atMs: 8000,

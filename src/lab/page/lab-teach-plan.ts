@@ -70,7 +70,8 @@ export const plan: readonly (Talk | Shown)[] = [
     instead: [
       {
         story: 'clock-cannot-decide',
-        suits: 'Asks which of the two words was written first, and whether a clock can tell.',
+        suits:
+          'Asks whose text last-writer-wins keeps when one clock is wrong, and shows clocks that do better.',
       },
       {
         story: 'who-lacks-what',
@@ -118,6 +119,10 @@ export const plan: readonly (Talk | Shown)[] = [
       },
       { story: 'epoch-begins', suits: 'Asks what becomes of an entry that only the old leader has.' },
       { story: 'no-leader', suits: 'Does the same without any leader, and asks what that costs.' },
+      {
+        story: 'paxos-by-hand',
+        suits: 'Lets the class send each message of Paxos, and pick between two reported values.',
+      },
     ],
   },
   {

@@ -153,7 +153,7 @@ export const protocol: Protocol<Message> = setup => {
       to: names.indexOf(edge[1]),
       tone: separates(edge) ? 'lit' : undefined,
     })),
-    note: 'An arrow leads to a weaker model. Struck out: violated. Left: transactions; right: single operations. “Session” adds that each client’s transactions keep their order.',
+    note: 'An arrow leads to a weaker model. Struck out: violated. Left: transactions; right: single operations. “Session” adds that each client’s transactions keep their order. Eventual stands apart: no finite history violates it.',
   });
   const sessions = (): Block => ({
     type: 'bars',
@@ -177,7 +177,10 @@ export const protocol: Protocol<Message> = setup => {
         (name: Model) => verdicts[name] === 'violated',
       ];
       const strongest = names.filter(
-        name => holds(name) && !edges.some(([above, below]) => below === name && holds(above)),
+        name =>
+          name !== 'eventual' &&
+          holds(name) &&
+          !edges.some(([above, below]) => below === name && holds(above)),
       );
       const weakest = names.filter(
         name => isViolated(name) && !edges.some(([above, below]) => above === name && isViolated(below)),

@@ -301,7 +301,7 @@ export class Server implements Process<Uint8Array> {
         {
           word: 'members',
           value: configuration.incoming.map(nameOf).join(', '),
-          meaning: 'The voters, by its committed entries.',
+          meaning: 'The voters, by the entries that it has applied.',
         },
         ...indexes,
       ],

@@ -49,7 +49,8 @@ export const raft: LabEngine = {
                 {
                   word: 'committed',
                   value: `${commitIndex} of ${lastIndex}`,
-                  meaning: 'So many are on the disks of more than half: nothing takes them back.',
+                  meaning:
+                    'Up to here nothing is taken back: a leader saw an entry of its own term on more than half of the disks.',
                 },
               ],
             },

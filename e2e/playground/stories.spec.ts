@@ -32,7 +32,7 @@ test('three presses split the devices, elect a leader and heal, and a story foll
   await expect(playground.verdicts).toContainText('2 versions');
   await expect(playground.editor(other)).not.toContainText('left');
   await playground.press('Heal');
-  await expect(playground.story).toContainText('RGA has put both texts');
+  await expect(playground.story).toContainText('Fugue has put both texts');
   await expect(playground.editor('Cleo')).toContainText(/Tent( left right| right left)/);
   await playground.isSound(3);
 });
@@ -57,7 +57,11 @@ test('the five stories, one after another, on five devices @rest', async ({ brow
     if (await isOffered.isVisible()) await playground.press('Do it for me');
     expect(await playground.story.textContent()).toContain('2 of 3');
   }).toPass({ timeout: 150_000 });
-  await playground.finish(2, 3);
+  await playground.press('Do it for me');
+  await expect(playground.story).toContainText('3 of 3');
+  await expect(playground.events).toContainText('crashes');
+  await expect(playground.events).toContainText('dead');
+  await playground.finish(3, 3);
   await expect(playground.story).toContainText('Only a refutation');
 
   await playground.play('Two people, one boat', 3);

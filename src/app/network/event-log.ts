@@ -88,9 +88,10 @@ export class EventLog {
     if (event.type !== 'member') return undefined;
     const before = this.#memberStates.get(event.replicaId);
     this.#memberStates.set(event.replicaId, event.state);
-    return event.state === before
-      ? undefined
-      : { type: 'gossip', sentence: strings.gossip(name, event.state) };
+    if (event.state === before) return undefined;
+    const sentence = strings.gossip(name, event.state);
+    // Hearing of a death is the same event as declaring it, for whoever joins several logs.
+    return event.state === 'dead' ? { type: 'death', subject: name, sentence } : { type: 'gossip', sentence };
   }
 
   #raft(by: string, moment: Moment): Omit<Told, 'type'>[] {

@@ -200,6 +200,6 @@ export function raftTable(
 export function eventList(events: readonly NetworkEvent[], timeOf: (atMs: number) => string): TemplateResult {
   if (events.length === 0) return html`<p class="empty">${strings.noEvents}</p>`;
   return html`<ol class="events" tabindex="0" aria-label=${strings.events}>
-    ${events.toReversed().map(({ atMs, sentence }) => html`<li><time>${timeOf(atMs)}</time> <span>${sentence}</span></li>`)}
+    ${events.toReversed().map(({ atMs, type, sentence }) => html`<li class=${type}><time>${timeOf(atMs)}</time> <span>${sentence}</span></li>`)}
   </ol>`;
 }

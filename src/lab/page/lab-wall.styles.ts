@@ -44,8 +44,14 @@ export const wallStyles = css`
       transform-origin: 0 0;
     }
     .wall .tools {
-      inset: 4px 6px auto;
+      inset: 2px 4px auto;
       justify-content: end;
+    }
+    /* They are over the map, and must end above the top device's name. */
+    .wall .tools .button {
+      min-height: 22px;
+      padding: 0 10px;
+      font-size: 13px;
     }
     .wall .tools p,
     .wall lab-legend,

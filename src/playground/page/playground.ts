@@ -166,12 +166,12 @@ export class Playground {
     device.run(device.app);
     this.#fault(`${device.name} is switched ${isOn ? 'on' : 'off'}`);
   }
-  /** Repairs the network. A device that has crashed stays down. */
-  heal(): void {
+  /** Repairs the network. A device that has crashed stays down. `keepsEvents`: those since the last fault stay listed. */
+  heal({ keepsEvents = false } = {}): void {
     const hadFault = this.hasNetworkFault;
     this.faults.heal();
     for (const device of this.devices) device.repairNetwork();
-    if (hadFault) this.#fault('The network heals');
+    if (hadFault) this.#fault('The network heals', keepsEvents);
   }
   repairAll(): void {
     for (const device of this.devices) this.bringBack(device);
@@ -199,8 +199,8 @@ export class Playground {
     if (device.restores > restores) this.#fault(`${device.name} restarts from its backup`);
   }
 
-  #fault(sentence: string): void {
-    this.lastFaultMs = nowMs();
+  #fault(sentence: string, keepsEvents = false): void {
+    if (!keepsEvents) this.lastFaultMs = nowMs();
     this.#tell('fault', sentence);
     this.#applyFaults();
     this.#notify();

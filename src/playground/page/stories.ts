@@ -98,7 +98,7 @@ function watchEvents(playground: Playground, type: NetworkEvent['type'], subject
 
 const bothSides: Story = {
   title: 'Write on both sides of a partition',
-  shows: 'RGA, vector clocks',
+  shows: 'Fugue, vector clocks',
   stepCount: 3,
   *steps(playground) {
     showEverywhere(playground, 'page');
@@ -112,7 +112,7 @@ const bothSides: Story = {
       },
     }));
     yield healStep(playground, 'In Replication, compare the vector clocks of the two sides.');
-    return 'The clocks and Merkle roots are equal again. RGA has put both texts in the same order on every device.';
+    return 'The clocks and Merkle roots are equal again. Fugue has put both texts in the same order on every device.';
   },
 };
 
@@ -205,7 +205,7 @@ const slowOrDead: Story = {
       isDone: () => isCrashed() && allHoldIt('dead'),
       instruction: () => detour() ?? (isCrashed() ? undefined : toRun(playground, [device])) ?? toCrash,
     };
-    playground.heal();
+    playground.heal({ keepsEvents: true });
     const toRestart = {
       text: `Nobody refuted the suspicion this time, so all hold ${name} dead. Restart it.`,
       run: () => playground.bringBack(device),
@@ -285,10 +285,15 @@ const restoredBackup: Story = {
       text: 'Press Add a device. It gets no vote: a voter must never lose its disk.',
       run: () => playground.addDevice(),
     };
+    // The number of voters is fixed, so any further device becomes a learner once it has joined.
+    const toWait = (): Instruction | undefined =>
+      playground.devices.length > playground.voters
+        ? { text: 'Waiting until the new device has joined.' }
+        : undefined;
     yield step(
       playground,
       () => learner() !== undefined && isHealed(playground),
-      () => toHeal(playground) ?? toAdd,
+      () => toHeal(playground) ?? toWait() ?? toAdd,
     );
     const device = learner();
     if (device === undefined) return 'Every device has a vote.';

@@ -151,12 +151,11 @@ export const styles = css`
     color: var(--ink-2);
     text-align: center;
   }
+  .events .raft span {
+    font-weight: 600;
+  }
   article > .links {
-    position: absolute;
-    inset: auto 1px 1px;
-    padding: 2px 8px;
-    border-radius: 0 0 var(--radius-2) var(--radius-2);
-    background: var(--sheet);
+    padding: 2px 2px 0;
     font-size: 13px;
     color: var(--broken);
   }

@@ -124,7 +124,13 @@ export class WsPlayground extends LitElement {
         >
           Random faults
         </button>
-        <button type="button" class="button" popovertarget="partition">Partition…</button>
+        <button
+          type="button"
+          class="button ${shown.hasNetworkFault || this.story || this.random ? '' : 'primary'}"
+          popovertarget="partition"
+        >
+          Partition…
+        </button>
         ${partitionMenu(shown)}
         <button
           type="button"
@@ -160,7 +166,7 @@ export class WsPlayground extends LitElement {
   #storyBar(playground: Playground): TemplateResult {
     const { story, random } = this;
     return html`<aside class="try" aria-label="Things to try">
-      <p aria-live="polite">${this.#storyText()}</p>
+      <p aria-live="polite">${this.#storyText(playground)}</p>
       ${story === undefined || story.isFinished || story.number === 0 ? nothing : html`<small>${story.number} of ${story.story.stepCount}</small>`}
       <button
         type="button"
@@ -177,14 +183,17 @@ export class WsPlayground extends LitElement {
       ${storyMenu(chosen => this.#begin(playground, chosen))}
     </aside>`;
   }
-  #storyText(): TemplateResult {
+  #storyText({ sides }: Playground): TemplateResult {
     const { story, random } = this;
     if (random !== undefined)
       return html`<b>Random faults</b> The devices type and book meanwhile. Press the button again to heal, or
         open <a href="?seed=${random.seed}">seed ${random.seed}</a> for the same faults.`;
+    if (story === undefined && sides.length > 1)
+      return html`<b>Now type on both sides</b> Write on a page on each side of the partition. Then press
+        Heal, and watch them merge.`;
     if (story === undefined)
-      return html`<b>Split them, and watch them heal</b> Each frame is the real app, with its own keys and
-        disk. Nothing here touches your own spaces.`;
+      return html`<b>Split them, and watch them heal</b> Press Partition… Each frame is the real app, with its
+        own keys and disk. Nothing here touches your own spaces.`;
     return html`<b>${story.story.title}</b> ${story.instruction.text}`;
   }
 }

@@ -3,7 +3,7 @@
  * bookings as bars, and events such as elections and merges as dots ("knots").
  */
 import type { Booking, Fault, Knot } from '../recording.ts';
-import { axisPx, isKnotShown, rowOf, scaleOf, type DiagramScene } from './scene.ts';
+import { axisPx, isKnotShown, rowGapOf, rowOf, scaleOf, smallRowOf, type DiagramScene } from './scene.ts';
 import type { DiagramScale } from './scale.ts';
 import { Slants } from './slants.ts';
 import { Labels, type Box } from './labels.ts';
@@ -14,7 +14,6 @@ import { duration } from '../../ui/format.ts';
 const barPx = 17;
 /** Whether the bar is the answer to a protocol's request. A booking, in contrast, is a state that lasts. */
 const isAnswer = ({ label, state }: Booking): boolean => label !== undefined && state !== 'wished';
-export const smallDownPx = 13;
 
 export class DiagramPicture {
   readonly #slants: Pick<Slants, 'draw'>;
@@ -188,7 +187,7 @@ function drawThreads(context: CanvasRenderingContext2D, scene: DiagramScene, sca
   const { timeline, ms, colours } = scene;
   const x = scale.xOf(ms);
   context.textAlign = 'left';
-  context.font = `400 ${rowOf(1, scene) - rowOf(0, scene) < 15 ? 11 : 13}px ${colours.ui}`;
+  context.font = `400 ${rowGapOf(scene) < 15 ? Math.min(11, Math.round(rowGapOf(scene))) : 13}px ${colours.ui}`;
   timeline.devices.forEach((name, device) => {
     const y = rowOf(device, scene);
     context.fillStyle = colours.of('ink-2');
@@ -312,8 +311,7 @@ function drawKnots(
   context.textAlign = 'left';
   for (const knot of shownKnots(scene, scale)) {
     const label = labelOf(knot);
-    // Small events are drawn under the row, where no bar covers them.
-    const y = rowOf(knot.device, scene) + (label === undefined ? smallDownPx : 0);
+    const y = (label === undefined ? smallRowOf : rowOf)(knot.device, scene);
     const x = scale.xOf(knot.atMs);
     context.globalAlpha = lit !== undefined && !lit.has(knot) ? 0.2 : knot.atMs > ms ? 0.4 : 1;
     context.strokeStyle = colours.of(

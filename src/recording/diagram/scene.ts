@@ -27,6 +27,10 @@ export interface DiagramScene {
 const labelPx = 84;
 const narrowLabelPx = 52;
 const topPx = 34;
+const crowdedTopPx = 18;
+/** Rows that are closer than this give up the margins, or their names would overlap. */
+const rowGapMinPx = 12;
+const smallDownPx = 13;
 /** Room under the last row, for its small events. */
 const lowestPx = 16;
 /** Room at the bottom, for the time axis. */
@@ -61,5 +65,14 @@ export function rowOf(
   { timeline, height }: Pick<DiagramScene, 'timeline' | 'height'>,
 ): number {
   const rows = Math.max(1, timeline.devices.length - 1);
-  return topPx + (device * (height - topPx - axisPx - lowestPx)) / rows;
+  const roomPx = height - topPx - axisPx - lowestPx;
+  if (roomPx >= rows * rowGapMinPx) return topPx + (device * roomPx) / rows;
+  return crowdedTopPx + (device * (height - crowdedTopPx - axisPx)) / rows;
 }
+
+export const rowGapOf = (scene: Pick<DiagramScene, 'timeline' | 'height'>): number =>
+  rowOf(1, scene) - rowOf(0, scene);
+
+/** A small event is drawn under its row, where no bar covers it, unless it would then be nearer to the next row. */
+export const smallRowOf = (device: DeviceIndex, scene: Pick<DiagramScene, 'timeline' | 'height'>): number =>
+  rowOf(device, scene) + (rowGapOf(scene) > 2 * smallDownPx ? smallDownPx : 0);

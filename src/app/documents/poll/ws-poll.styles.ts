@@ -129,7 +129,20 @@ export const styles = css`
     text-align: end;
   }
   .counter {
+    flex-wrap: wrap;
+    justify-content: end;
+    row-gap: 0;
     padding: 4px 6px 4px 14px;
+  }
+  /* Where the buttons leave too little room for a word, the title gets a line of its own. */
+  .counter .title {
+    flex-basis: min-content;
+    overflow-wrap: break-word;
+  }
+  .stepper {
+    display: flex;
+    align-items: center;
+    gap: inherit;
   }
   .counter .count {
     min-width: 4ch;

@@ -327,25 +327,27 @@ export class WsPoll extends DocumentScreen {
     return html`<div class="counter">
       <span class="title">${fullTitle(answer) || strings.untitled}</span>
       ${isWinner ? chosenMark() : nothing}
-      <button
-        type="button"
-        class="step"
-        ?hidden=${this.#isFixed}
-        aria-label=${strings.less(fullTitle(answer))}
-        @click=${change(-1)}
+      <span class="stepper"
+        ><button
+          type="button"
+          class="step"
+          ?hidden=${this.#isFixed}
+          aria-label=${strings.less(fullTitle(answer))}
+          @click=${change(-1)}
+        >
+          ${icons.minus}
+        </button>
+        <output class="count" aria-label=${fullTitle(answer)}>${answer.count}</output>
+        <button
+          type="button"
+          class="step"
+          ?hidden=${this.#isFixed}
+          aria-label=${strings.oneMore(fullTitle(answer))}
+          @click=${change(1)}
+        >
+          ${icons.plus}
+        </button></span
       >
-        ${icons.minus}
-      </button>
-      <output class="count" aria-label=${fullTitle(answer)}>${answer.count}</output>
-      <button
-        type="button"
-        class="step"
-        ?hidden=${this.#isFixed}
-        aria-label=${strings.oneMore(fullTitle(answer))}
-        @click=${change(1)}
-      >
-        ${icons.plus}
-      </button>
     </div>`;
   }
 

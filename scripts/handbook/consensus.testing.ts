@@ -21,7 +21,7 @@ function divergedRaft(Raft: typeof lib.Raft) {
   const rafts = three.map(id => new Raft({ ...config, id }, disks[id - 1]!));
   const applied = three.map((): number[] => []);
   const settle = (...among: number[]): void => {
-    for (let raft; (raft = rafts.find(one => one.hasReady())); raft.advance()) {
+    for (let raft; (raft = rafts.find(one => one.hasReady()));) {
       const { hardState, entries, messages, committed } = raft.ready();
       const disk = disks[raft.id - 1]!;
       disk.append(entries);
@@ -29,6 +29,7 @@ function divergedRaft(Raft: typeof lib.Raft) {
       for (const entry of committed) if (entry.type === 'normal') applied[raft.id - 1]!.push(...entry.data);
       for (const message of messages)
         if (among.includes(message.from) && among.includes(message.to)) rafts[message.to - 1]!.step(message);
+      raft.advance();
     }
   };
   const [one, two, last] = rafts as [lib.Raft, lib.Raft, lib.Raft];
@@ -236,7 +237,11 @@ export const consensusExamples: Examples = {
   },
   'Election restriction'(Raft: typeof lib.Raft) {
     const { two, last, settle } = divergedRaft(Raft);
-    const wins = (raft: lib.Raft) => (raft.campaign(), settle(2, 3), raft.isLeader);
+    const wins = (raft: lib.Raft) => {
+      raft.campaign();
+      settle(2, 3);
+      return raft.isLeader;
+    };
     expect([wins(last), wins(two)]).toEqual([false, true]);
   },
   'Leader election'(Raft: typeof lib.Raft) {

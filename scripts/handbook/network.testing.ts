@@ -8,7 +8,10 @@ interface Core<Effect> {
   receive(from: number, bytes: Uint8Array): readonly Effect[];
   persisted(token: number): readonly Effect[];
 }
-type Basic = { type: 'persist'; token: number } | { type: 'send'; to: number; bytes: Uint8Array };
+type Basic =
+  | { type: 'persist'; token: number }
+  | { type: 'send'; to: number; bytes: Uint8Array }
+  | { type: 'other' };
 
 export class Network<Effect extends { type: string }> {
   nowMs = 1000;

@@ -20,7 +20,7 @@ async function find({ name }) {
     const { plays, recording, verdict } = planted.hunt('0 0', name, planted.play);
     expect(plays).toBeLessThan(playsMax);
     expect(verdict.holds).toBe(false);
-    const { plant: _, ...rules } = recording.experiment.rules;
+    const rules = { ...recording.experiment.rules, plant: undefined };
     const without = play({ ...recording.experiment, rules });
     expect(without.verdicts.filter(({ holds }) => !holds)).toEqual([]);
   } finally {

@@ -112,7 +112,12 @@ test('[CLK16] timestamps compare as their events are related by happened-before'
   });
   await fc.assert(
     fc.property(fc.array(step, { maxLength: 14, size: 'max' }), steps => {
-      type Event = { at: number; rule: string; clock: Map<number, number>; past: Set<Event> };
+      interface Event {
+        at: number;
+        rule: string;
+        clock: Map<number, number>;
+        past: Set<Event>;
+      }
       const events: Event[] = [];
       for (const { at, rule, pick } of steps) {
         const last = events.findLast(event => event.at === at);

@@ -95,6 +95,7 @@ export class LabPart extends LitElement {
     return html`<button
         type="button"
         class="button trigger"
+        part="button"
         aria-haspopup="dialog"
         @click=${() => this.#toggle()}
       >

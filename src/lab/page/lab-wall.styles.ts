@@ -48,7 +48,8 @@ export const wallStyles = css`
       justify-content: end;
     }
     /* They are over the map, and must end above the top device's name. */
-    .wall .tools .button {
+    .wall .tools .button,
+    .wall lab-part::part(button) {
       min-height: 22px;
       padding: 0 10px;
       font-size: 13px;

@@ -27,7 +27,7 @@ export interface DiagramScene {
 const labelPx = 84;
 const narrowLabelPx = 52;
 const topPx = 34;
-const crowdedTopPx = 18;
+const crowdedTopPx = 22;
 /** Rows that are closer than this give up the margins, or their names would overlap. */
 const rowGapMinPx = 12;
 const smallDownPx = 13;

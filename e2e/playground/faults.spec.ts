@@ -32,7 +32,7 @@ test('a crash says no goodbye, a restart has its disk, and a link is cut in one 
 
   await playground.choose('Cleo', 'Crash');
   await expect(playground.events).toContainText(/suspects Cleo: phi/);
-  await expect(playground.events).toContainText('Cleo is dead');
+  await expect(playground.events).toContainText(/Cleo (is )?dead/);
   await expect(playground.events).not.toContainText(/has left|link has ended/);
 
   await playground.choose('Ana', 'Cut: Ana to Bo');
@@ -59,7 +59,7 @@ test('on relayed links a crash is silent, a restart is no news, and Heal repairs
     .getAttribute('aria-label'))!;
   await playground.choose(name, 'Crash');
   await expect(events).toContainText(`suspects ${name}: phi`);
-  await expect(events).toContainText(`${name} is dead`);
+  await expect(events).toContainText(new RegExp(`${name} (is )?dead`));
   await expect(events).not.toContainText(/has left|link has ended/);
   await playground.press('Restart from disk');
   await expect(playground.status(name)).toHaveText('follower');

@@ -1,6 +1,10 @@
 /**
  * Handles one message. First its term may change the role, then the role handles the message
  * (Ongaro's thesis, figure 3.1, rules for all servers).
+ *
+ * Two departures, as in etcd, which affect only liveness. Most requests of an old term are dropped, where the
+ * figure refuses them. And any higher term resets the election timer, where the figure resets it only for
+ * the leader's appends and for a granted vote.
  */
 import { assertNever } from '../../base/assert.ts';
 import { nobody } from '../member.ts';
@@ -23,13 +27,8 @@ export function step(raft: RaftState, message: Message): StepResult {
   if (!isOfNoTerm(message.type)) {
     if (message.term < raft.term) return onLowerTerm(raft, message);
     const isRequest = message.type === 'pre-vote' || message.type === 'request-vote';
-    if (
-      isRequest &&
-      (message.term > raft.term || raft.ticks < raft.silentUntilTick) &&
-      refusesToHear(raft, message)
-    ) {
+    if (isRequest && (message.term > raft.term || raft.isPromised) && refusesToHear(raft, message))
       return done;
-    }
     if (message.term > raft.term) onHigherTerm(raft, message);
   }
   return dispatch(raft, message);
@@ -88,6 +87,7 @@ function dispatch(raft: RaftState, message: Message): StepResult {
       if (raft.role !== 'follower') raft.becomeFollower(message.term, message.from);
       raft.electionElapsed = 0;
       raft.leaderId = message.from;
+      raft.promise();
       if (message.type === 'heartbeat') return onHeartbeat(raft, message);
       if (message.type === 'append-entries') onAppendEntries(raft, message);
       else onInstallSnapshot(raft, message);

@@ -7,12 +7,12 @@ import { runPlan } from './sync/run.ts';
 import { scenarioOf } from './sync/scenarios.ts';
 
 export const goldenRuns: readonly (readonly [scenario: string, seed: string, hash: string])[] = [
-  ['sync', '1', '9422fe486e5e3a65'],
-  ['sync', '4', '3245f223aae50169'],
-  ['sync', '9', '2eaa3019ada0d4dd'],
-  ['the-network-is-reliable', '0', '1ab48ad092f0f770'],
-  ['crash-recovery', '0', '05cddf61fc894e25'],
-  ['byzantine-oversized', '0', 'ff9b10283c987bfa'],
+  ['sync', '1', '13c0d73616d37e76'],
+  ['sync', '4', 'b1fa51cf45be29c9'],
+  ['sync', '9', '528b4dfb9f611700'],
+  ['the-network-is-reliable', '0', 'fdb7126b1bbbac99'],
+  ['crash-recovery', '0', '378732afbccf88cf'],
+  ['byzantine-oversized', '0', 'fd901e0f5bf6a633'],
 ];
 const minutes = 0.5;
 

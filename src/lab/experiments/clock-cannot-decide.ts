@@ -201,5 +201,5 @@ export const story: Story = {
         writings.find(({ device }) => device === bo)?.vector.join() === '1,2,0',
     },
   ],
-  hash: '9fe87fe818adb943',
+  hash: '3f9b1b015583a687',
 };

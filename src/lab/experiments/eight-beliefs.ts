@@ -185,5 +185,5 @@ export const story: Story = {
     },
     { words: 'the verdict holds', isSo: ({ verdicts }) => verdicts.every(({ holds }) => holds) },
   ],
-  hash: '519cf191a2490b34',
+  hash: '32e1d8bc0cce92ac',
 };

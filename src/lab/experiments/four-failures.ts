@@ -161,7 +161,7 @@ export const story: Story = {
         (recording.verdicts.at(-1)?.atMs ?? 0) > liesMs,
     },
   ],
-  hash: '8111efe3e271311a',
+  hash: 'a40694806a218fbf',
 };
 
 const confirmedOn = ({ bookings }: Recording, day: string): readonly number[] => [

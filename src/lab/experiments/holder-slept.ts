@@ -160,7 +160,7 @@ export const story: Story = {
     },
     { words: 'the verdict holds', isSo: ({ verdicts }) => verdicts.every(({ holds }) => holds) },
   ],
-  hash: 'a55fa6c5e7bd234a',
+  hash: 'a6986ea7f05d7f96',
 };
 
 function bothHoldAt(ms: number): (recording: Recording) => boolean {

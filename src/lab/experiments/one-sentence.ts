@@ -171,5 +171,5 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.holds === false,
     },
   ],
-  hash: '923b03eb867efacf',
+  hash: 'ddfcbcf7680f972c',
 };

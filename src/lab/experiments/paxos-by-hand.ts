@@ -16,14 +16,16 @@ function ballot(
   promising: number[],
   accepting: number[],
 ): Step[] {
-  const send = (atMs: number, from: number, type: string, to: number): Step =>
-    ask(fromMs + atMs, from, `send ${type} ${round}.${devices[proposer] ?? ''} to ${devices[to] ?? ''}`);
-  return [
-    ask(fromMs, proposer, `pick round ${round}`),
-    ...promising.map((to, at) => send(200 + 100 * at, proposer, 'prepare', to)),
-    ...promising.map((from, at) => send(700 + 100 * at, from, 'promise', proposer)),
-    ...accepting.map((to, at) => send(1300 + 100 * at, proposer, 'accept', to)),
+  const send = (type: string, to: number): string =>
+    `send ${type} ${round}.${devices[proposer] ?? ''} to ${devices[to] ?? ''}`;
+  const requests: (readonly [device: number, request: string])[] = [
+    [proposer, `pick round ${round}`],
+    ...promising.map(to => [proposer, send('prepare', to)] as const),
+    ...promising.map(from => [from, send('promise', proposer)] as const),
+    ...accepting.map(to => [proposer, send('accept', to)] as const),
   ];
+  // Equal gaps compress well, which keeps the experiment's link short.
+  return requests.map(([device, request], at) => ask(fromMs + 230 * at, device, request));
 }
 const lateAccept = ask(4000, ana, 'send accept 1.Ana to Bo');
 const refusal: Change = { add: [lateAccept] };
@@ -157,5 +159,5 @@ export const story: Story = {
     },
     endsWith(/^One value is chosen: juice in 2\.Cleo/),
   ],
-  hash: '5d852a2e89ef24ad',
+  hash: '559cdd03aeaa26b7',
 };

@@ -174,5 +174,5 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: '52c21dc7651800cc',
+  hash: 'bc43d031a08d14a0',
 };

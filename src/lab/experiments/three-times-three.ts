@@ -178,7 +178,7 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: 'cca8c72b6138f3f7',
+  hash: 'ce56c2afb863e5da',
 };
 
 function hasNoOwnerBefore(ms: number): (recording: Recording) => boolean {

@@ -8,7 +8,7 @@ import { TokenBucket } from '../../src/base/token-buckets.ts';
 import { encodeReceipt, Receipts, relayedReceiptBytesMin } from '../../src/net/receipts.ts';
 import { encodeClientMessage } from '../../src/net/signaling.ts';
 import { encodeRecords, encodeTunnelMessage } from '../../src/net/webrtc/tunnel/messages.ts';
-import type { Scene } from '../../src/sim/sync/scene.testing.ts';
+import type { Scene } from '../../src/sim/sync/scene.ts';
 
 const tickMs = 250;
 const hourMs = 3_600_000;

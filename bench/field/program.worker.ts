@@ -51,12 +51,15 @@ async function openYjs({ server }: Opening): Promise<Shared> {
     WebsocketProvider: new (url: string, room: string, doc: Doc, options: object) => unknown;
   };
   const doc = new Doc();
-  void new WebsocketProvider(server, 'field', doc, { disableBc: true, WebSocketPolyfill: WebSocket });
+  new WebsocketProvider(server, 'field', doc, { disableBc: true, WebSocketPolyfill: WebSocket });
   return {
     link: '',
     items: name => doc.getArray(name).toArray(),
     length: name => doc.getArray(name).length,
-    push: (name, item) => Promise.resolve(doc.getArray(name).push([item])),
+    push: (name, item) => {
+      doc.getArray(name).push([item]);
+      return Promise.resolve();
+    },
   };
 }
 

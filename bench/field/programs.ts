@@ -129,9 +129,10 @@ export async function keysBesideFile(cell: Cell): Promise<void> {
   await (cell.checkout === undefined ? ana.call('addNotes', 1, bytes) : ana.call('addFile', bytes));
   if (cell.checkout !== undefined) void bo.call('hasFile');
   const delaysMs: number[] = [];
-  for (const endMs = Date.now() + 30_000; Date.now() < endMs; await wait(700)) {
+  for (const endMs = Date.now() + 30_000; Date.now() < endMs;) {
     const typedMs = Date.now();
     delaysMs.push((await pass(ana, bo)) - typedMs);
+    await wait(700);
   }
   cell.add('key, p95', 'ms', quantile(delaysMs, 0.95));
 }

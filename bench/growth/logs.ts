@@ -6,7 +6,7 @@
 import process from 'node:process';
 import { assert } from '../../src/base/assert.ts';
 import { Author } from '../../src/replica/lone.testing.ts';
-import { Scene } from '../../src/sim/sync/scene.testing.ts';
+import { Scene } from '../../src/sim/sync/scene.ts';
 import type { Batch } from '../../src/sync/batch.ts';
 import { rowOf, type Row } from '../report.ts';
 

@@ -17,7 +17,12 @@ const assertionIn = (service, fromSeed, file, opening) =>
 
 const plants = [
   assertionIn('mailbox', 0, 'services/mailbox/exchange', '*compact(): Steps<MailboxFailure | undefined> {'),
-  assertionIn('archive', 0, 'services/mailbox/archive', '*step(mustYield = (): boolean => false): Steps<boolean> {'),
+  assertionIn(
+    'archive',
+    0,
+    'services/mailbox/archive',
+    '*step(mustYield = (): boolean => false): Steps<boolean> {',
+  ),
   assertionIn('mailbox-files', 1, 'space/mailbox/mailbox-files', 'while (this.#isOn) {'),
   assertionIn('files', 1, 'space/files/file-driver', 'const { node, store } = running;'),
   assertionIn(

@@ -35,9 +35,9 @@ function attempt(receiver: ReturnType<typeof end>, message: Uint8Array, framesMa
   return frames.reduce((sum, { length }) => sum + length, 0);
 }
 
-test('[NET180] however often its link breaks, a message arrives whole, and no frame of it comes twice', () => {
+test('[NET180] however often its link breaks, a message arrives whole, and no frame of it comes twice', async () => {
   const lengths = fc.integer({ min: frameBytesMax, max: 12 * frameBytesMax });
-  fc.assert(
+  await fc.assert(
     fc.property(lengths, fc.array(fc.nat(3), { maxLength: 6 }), (length, stretches) => {
       const receiver = end();
       let carried = 0;
@@ -70,8 +70,8 @@ test('[NET181] edits leave in their order, ahead of a catch-up that waits', () =
     put: frame => left.push(frame) > 0,
     drained: () => undefined,
   });
-  const history = encodeFrames(messageOf(5, 1_000_000), 0);
-  const edits = [100, 200].flatMap(length => encodeFrames(messageOf(pushKind, length), 0));
+  const history: readonly Uint8Array[] = encodeFrames(messageOf(5, 1_000_000), 0);
+  const edits: Uint8Array[] = [100, 200].flatMap(length => encodeFrames(messageOf(pushKind, length), 0));
   queue.push(history, 0);
   const underWay = left.length;
   for (const edit of edits) queue.push([edit], 0);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Scene, type Peer } from '../sim/sync/scene.testing.ts';
+import { Scene, type Peer } from '../sim/sync/scene.ts';
 
 const texts = (scene: Scene) => scene.running().map(peer => scene.textOf(peer.index));
 function expectConverged(scene: Scene, limitMs = 30_000): void {

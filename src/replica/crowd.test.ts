@@ -8,7 +8,7 @@ import { activeMax } from '../membership/config.ts';
 import { decodeSyncMessage } from '../sync/messages.ts';
 import { raftGroupTuningDefault } from './raft-group/config.ts';
 import { RaftGroup } from './raft-group/raft-group.ts';
-import { Scene } from '../sim/sync/scene.testing.ts';
+import { Scene } from '../sim/sync/scene.ts';
 
 function gathered(replicas: number): Scene {
   const scene = new Scene({ replicas, seed: 'crowd' });

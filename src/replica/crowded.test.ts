@@ -3,7 +3,7 @@
  */
 import { expect, test, vi } from 'vitest';
 import { clockEntriesMax, logsWrittenMax } from '../base/limits.ts';
-import { Scene } from '../sim/sync/scene.testing.ts';
+import { Scene } from '../sim/sync/scene.ts';
 import { Author } from './lone.testing.ts';
 
 // vitest.config.ts gives this file a process of its own.

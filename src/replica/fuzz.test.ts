@@ -5,7 +5,7 @@ import { SeededRandom } from '../base/random.ts';
 import { decodeBatch } from '../sync/batch.ts';
 import { nobleCrypto } from '../base/crypto.ts';
 import { decodeSyncMessage, encodeSyncMessage } from '../sync/messages.ts';
-import { Scene } from '../sim/sync/scene.testing.ts';
+import { Scene } from '../sim/sync/scene.ts';
 import { gatherMs } from './disk/write-queue.ts';
 import { Lone } from './lone.testing.ts';
 

@@ -6,7 +6,7 @@ import { assert } from '../base/assert.ts';
 import { toHex } from '../base/bytes.ts';
 import { decode } from '../base/codec.ts';
 import { batchDependenciesMax, clockSentMax, messageBytesMax } from '../base/limits.ts';
-import { Scene } from '../sim/sync/scene.testing.ts';
+import { Scene } from '../sim/sync/scene.ts';
 import { decodeBatch, type Batch } from '../sync/batch.ts';
 import { decodeSyncMessage } from '../sync/messages.ts';
 import { nobleCrypto } from '../base/crypto.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { toHex } from '../base/bytes.ts';
 import { SeededRandom } from '../base/random.ts';
-import { Scene } from '../sim/sync/scene.testing.ts';
+import { Scene } from '../sim/sync/scene.ts';
 import { damage } from '../storage/damage.testing.ts';
 import { recordKinds } from '../storage/records.ts';
 import { scrubEveryMs } from './disk/scrubber.ts';

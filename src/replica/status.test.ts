@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { redialBackoff, dialDeadline } from '../net/dialer.ts';
-import { Scene } from '../sim/sync/scene.testing.ts';
+import { Scene } from '../sim/sync/scene.ts';
 import { freshMs } from './full-copies.ts';
 
 const pill = (scene: Scene, index = 0) => scene.peer(index).replica.status().pill;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { share } from '../../scripts/commit.mjs';
 import { covers } from '../clocks/vector-clock.ts';
 import { acknowledgeWithinMs, convergeWithinMs } from '../sim/sync/run.ts';
-import { Scene } from '../sim/sync/scene.testing.ts';
+import { Scene } from '../sim/sync/scene.ts';
 
 type Happening =
   | {

@@ -1,6 +1,6 @@
 /** Programs on real servers, of which some requests are never answered. */
 import { once } from 'node:events';
-import { connect, createServer, type Socket } from 'node:net';
+import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Mailboxes } from '../../signaling-server/mailboxes/mailboxes.ts';
 import { createSignalingServer } from '../../signaling-server/server.ts';
@@ -26,7 +26,10 @@ async function withoutPosts(port: number): Promise<number> {
   const proxy = createServer(near => {
     const far = connect(port, '127.0.0.1');
     for (const socket of [near, far]) sockets.push(socket.on('error', () => socket.destroy()));
-    near.once('data', data => data.subarray(0, 4).toString() !== 'POST' && far.write(data) && near.pipe(far));
+    near.once(
+      'data',
+      (data: Buffer) => data.subarray(0, 4).toString() !== 'POST' && far.write(data) && near.pipe(far),
+    );
     far.pipe(near);
   });
   onTestFinished(() => {
@@ -34,7 +37,7 @@ async function withoutPosts(port: number): Promise<number> {
     proxy.close();
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
-  return proxy.address().port;
+  return (proxy.address() as AddressInfo).port;
 }
 const at = (...ports: number[]) => ({
   store: false,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '../../base/ids.ts';
 import { Disk } from '../../sim/disk.ts';
-import { Scene } from '../../sim/sync/scene.testing.ts';
+import { Scene } from '../../sim/sync/scene.ts';
 import { decodeSyncMessage } from '../../sync/messages.ts';
 import { askWithinMs } from './recovery.ts';
 

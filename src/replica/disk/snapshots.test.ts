@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
-import { Scene } from '../../sim/sync/scene.testing.ts';
+import { Scene } from '../../sim/sync/scene.ts';
 import { batchKeyBytes, openRecord, checksumRecord, snapshotKeyBytes } from '../../storage/records.ts';
 
 /** Two replicas that have each written enough for a snapshot, and have paused. */

@@ -7,7 +7,7 @@ import { fromHex } from '../../base/bytes.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { batchSectionsMax } from '../../base/limits.ts';
 import { encodeDocument } from '../../crdt/document/state-codec.ts';
-import { Scene } from '../../sim/sync/scene.testing.ts';
+import { Scene } from '../../sim/sync/scene.ts';
 import { decodeBatch, documentSection, type Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { transactionBytesMax, type Documents } from './documents.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Scene, type Peer } from '../../sim/sync/scene.testing.ts';
+import { Scene, type Peer } from '../../sim/sync/scene.ts';
 import { Seams, seamPatienceMs } from './seams.ts';
 
 /**

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { TextChange } from '../../crdt/text/messages.ts';
-import { Scene } from '../../sim/sync/scene.testing.ts';
+import { Scene } from '../../sim/sync/scene.ts';
 import { page } from '../lone.testing.ts';
 import type { Replica } from '../replica.ts';
 import { TextTimeline } from './text-timeline.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { toHex } from '../../base/bytes.ts';
-import { Scene } from '../../sim/sync/scene.testing.ts';
+import { Scene } from '../../sim/sync/scene.ts';
 
 const prints = (scene: Scene): string[] => scene.running().map(({ replica }) => toHex(replica.fingerprint()));
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../base/random.ts';
-import { Scene } from '../../sim/sync/scene.testing.ts';
+import { Scene } from '../../sim/sync/scene.ts';
 import { bundleBytesMax, decodeBundle, encodeBundle, isBundle, unbundled } from '../../sync/bundle.ts';
 import type { Effect } from '../effects.ts';
 import { raftGroupTuningDefault } from '../raft-group/config.ts';

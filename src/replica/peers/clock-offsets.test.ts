@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DeviceId, ReplicaId } from '../../base/ids.ts';
 import { clockDriftMaxMs } from '../../base/limits.ts';
-import { Scene } from '../../sim/sync/scene.testing.ts';
+import { Scene } from '../../sim/sync/scene.ts';
 import { clockNoteOf, sendClockEveryMs } from './clock-offsets.ts';
 
 const hourMs = 3_600_000;

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../base/ids.ts';
 import { noticesMax } from '../../base/limits.ts';
-import { Scene } from '../../sim/sync/scene.testing.ts';
+import { Scene } from '../../sim/sync/scene.ts';
 import { signatureOf, isSignedBy } from '../../sim/signer.ts';
 import { noticeMessage, type Notice } from '../../sync/notice.ts';
 import type { Effect } from '../effects.ts';

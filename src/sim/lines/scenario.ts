@@ -6,7 +6,7 @@ import { frameBytesMax } from '../../base/limits.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { must, violationOf, type Outcome } from '../checker.ts';
 import { fromSeeds, type Scenario } from '../scenario.ts';
-import { Scene } from '../sync/scene.testing.ts';
+import { Scene } from '../sync/scene.ts';
 
 const ends = 'a transfer ends although its line keeps breaking';
 const isBounded = 'the bytes sent are bounded by what was missing and the drops';

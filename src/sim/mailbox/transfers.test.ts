@@ -72,10 +72,10 @@ test('[MAIL32] [MAIL33] parts go up and come down whole, and each drop wastes li
   });
   const stretches = fc.array(fc.integer({ min: 30_000, max: 400_000 }), { minLength: 1, maxLength: 5 });
   await fc.assert(
-    fc.asyncProperty(sizes, stretches, async (lengths, between) => {
+    fc.property(sizes, stretches, async (lengths, between) => {
       const { line, request } = lineTo(between);
       const puts = lengths.map(putOf);
-      const missing = lengths.reduce((sum, length) => sum + length);
+      const missing = lengths.reduce((sum, length) => sum + length, 0);
       // Each turn is a round of the schedule, which tries again after a failure.
       for (const put of puts)
         for (let rounds = 0; (await request(put)).type !== 'stored'; rounds++) expect(rounds).toBeLessThan(3);

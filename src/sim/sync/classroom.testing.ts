@@ -4,7 +4,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import { SeededRandom } from '../../base/random.ts';
-import { Scene, type SceneOptions } from './scene.testing.ts';
+import { Scene, type SceneOptions } from './scene.ts';
 
 export interface ClassroomOptions extends Pick<SceneOptions, 'seed' | 'isUnwatched'> {
   readonly present: number;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { runPlan } from './run.ts';
 import { scenarioOf } from './scenarios.ts';
-import { Scene } from './scene.testing.ts';
+import { Scene } from './scene.ts';
 
 /** Ana's disk takes 300 ms, so that three keys are under way at once. */
 function slowDisk() {

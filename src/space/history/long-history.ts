@@ -349,8 +349,7 @@ export class LongHistory implements History {
     const signed = addPiece(pieces, piece);
     if (signed === undefined) {
       // If the link breaks, its sender goes on from here. The mailbox gives each piece once anyway.
-      const isFromPeer = from !== this.port.config.replicaId;
-      if (isFromPeer) runtime.driver.setPresenceField(wantsCheckpointField, { [from]: pieces.length });
+      if (from !== this.port.config.replicaId) this.#sayPieces({ [from]: pieces.length });
       return;
     }
     this.#isAdopting = true;
@@ -361,11 +360,15 @@ export class LongHistory implements History {
         this.summary.building = undefined;
       });
       if (refusal !== undefined) this.port.refuse(`checkpoint: ${refusal}`, from);
-      if (runtime.wantsCheckpoint) runtime.driver.setPresenceField(wantsCheckpointField, {});
+      this.#sayPieces({});
     } finally {
       this.#isAdopting = false;
       this.#pieces.clear();
     }
+  }
+  #sayPieces(counts: Record<string, number>): void {
+    const { runtime } = this.#context;
+    if (runtime.wantsCheckpoint) runtime.driver.setPresenceField(wantsCheckpointField, counts);
   }
 
   /** Resolves once all unverified history that has arrived is stored and verified. */

@@ -2,7 +2,6 @@
  * Which server hosts the space's mailboxes, and the settings that it has reported. It survives key rotations.
  */
 import { mailboxKeptDays } from '../../base/limits.ts';
-import { roundTripTo } from '../../net/webrtc/server-round-trips.ts';
 import { HostClient } from '../../services/mailbox/host-client.ts';
 import type { Request } from '../../services/mailbox/messages.ts';
 import type { MailboxFailure, Reply } from '../../services/mailbox/ports.ts';
@@ -62,7 +61,7 @@ export class MailboxConnection {
     const { adapter } = await this.load();
     if (server === undefined) return unreachable;
     const { clock } = this.#runtime.platform;
-    const line = { nowMs: () => clock.monotonicMs(), roundTripMs: () => roundTripTo(server).ms };
+    const line = { nowMs: () => clock.monotonicMs(), roundTripMs: () => adapter.roundTripMs?.(server) ?? 0 };
     const { client, transfers } = this.#hosts.get(server) ?? {
       client: new HostClient(nobleCrypto),
       transfers: new Transfers(nobleCrypto, line),

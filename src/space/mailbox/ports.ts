@@ -15,6 +15,8 @@ export interface MailboxAdapter extends NotesAdapter, Pick<MailboxPorts, 'verify
   cipher(operation: 'encrypt' | 'decrypt', key: Uint8Array, bytes: Uint8Array): Promise<Uint8Array>;
   /** `server`: the address of its signaling socket. `silenceMs`: as in `Send`. Never rejects. */
   request(server: string, request: Request, signal: AbortSignal, silenceMs?: () => number): Promise<Reply>;
+  /** As the server's signaling socket has measured it. */
+  roundTripMs?(server: string): number;
   /** It loads with the adapter, which is all that a space without the mailbox service needs. */
   readonly readAccessLists: typeof readAccessLists;
 }

@@ -1,6 +1,7 @@
 /** What a mailbox needs from the world, on `fetch` and WebCrypto. */
 import { fromBase64Url, toBase64Url, toHex } from '../../base/bytes.ts';
 import { Ed25519Verifier, signEd25519 } from '../../net/webrtc/ed25519.ts';
+import { roundTripTo } from '../../net/webrtc/server-round-trips.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { openBackup, encryptBackup } from '../backup/encrypted-backup.ts';
 import { readAccessLists } from '../mailbox/access-lists.ts';
@@ -15,6 +16,7 @@ export function webMailbox(notes: MailboxAdapter['notes'], send?: Fetch): Mailbo
     readAccessLists,
     notes,
     request: (server, request, closing, silenceMs) => requestOf(server, request, closing, send, silenceMs),
+    roundTripMs: server => roundTripTo(server).ms,
     verify: (publicKey, message, signature) => verifier.verify(publicKey, message, signature),
     encrypt: (key, backup) => encryptBackup(nobleCrypto, key, backup),
     open: async (key, file) => {

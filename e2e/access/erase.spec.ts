@@ -8,7 +8,7 @@ import { invitationOf } from '../../src/space/link.ts';
 import { nobleCrypto } from '../../src/base/crypto.ts';
 import { button, come, notice, unfold } from './access-screens.ts';
 import { axeSource, faultsOf } from '../support/axe.ts';
-import { linkOf, accessStateOf } from './rotation.ts';
+import { linkOf, lockWithout, accessStateOf } from './rotation.ts';
 import { expect, test } from '../support/test.ts';
 import { PeerProcess } from '../storage/vault-process.ts';
 import { Writer } from '../support/writer.ts';
@@ -249,6 +249,43 @@ test('[ERASE20] [ERASE21] what was quoted, cached or attached leaves every scree
   } finally {
     await peer.end('SIGTERM');
   }
+});
+
+test('[READER3] [READER7] a reader’s disk has nothing that was reworded or deleted on the screens, without an erasure @rest', async ({
+  browser,
+  server,
+}) => {
+  const ana = await come(browser, server.url, 'Ana');
+  const { page, editor } = ana;
+  await lockWithout(ana, [], true);
+  await linkOf(ana, 'read');
+  await editor.press('ControlOrMeta+a');
+  await page.keyboard.type('Minutes\n## zebraHEAD');
+  await page.keyboard.press('Shift+Home');
+  await page.keyboard.press('Shift+F2');
+  await page.getByRole('textbox', { name: 'Your comment' }).fill('Reword it');
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await editor.press('ControlOrMeta+End');
+  await page.keyboard.type('\nThe fee stays.');
+  await page.keyboard.press('ArrowUp');
+  await page.keyboard.press('End');
+  for (const _ of 'zebraHEAD') await page.keyboard.press('Backspace');
+  await page.keyboard.type('Finances');
+  await editor.press('ControlOrMeta+End');
+  const formerSlugs = () =>
+    page.evaluate(() => {
+      const { session } = globalThis.peerloom!;
+      return session.valuesOf(session.firstPage).document.map('former-slugs').keys();
+    });
+  await expect.poll(formerSlugs).not.toEqual([]);
+  expect(await storageOf(ana)).toContain('zebraHEAD');
+  await button(ana, 'Share').click();
+  await page.getByRole('radio', { name: 'Can read' }).click();
+  const link = await page.getByRole('textbox', { name: 'Invitation link' }).inputValue();
+  const reader = await Writer.open(await browser.newContext(), link);
+  await expect(reader.page.getByRole('article')).toContainText('Finances');
+  await expect.poll(() => storageOf(reader)).toContain('Reword it');
+  expect(await storageOf(reader)).not.toMatch(/zebra/i);
 });
 
 test('[ERASE22] erasing lists the files that no document links, and takes only the ticked ones @slow', async ({

@@ -169,7 +169,7 @@ for (const { commit, origin } of releases) {
   const linkOf = (kind: 'edit' | 'read' | 'keep' | 'ended-edit', url: string): string =>
     `${url}/s${releasedFragment(commit, kind)}`;
 
-  test(`${commit}: the founder’s profile opens, gives the same reading link, and lets a guest in @rest`, async ({
+  test(`${commit}: the founder’s profile opens, gives no reading link to its history, and lets a guest in @rest`, async ({
     browser,
     server,
   }) => {
@@ -181,7 +181,8 @@ for (const { commit, origin } of releases) {
       const readLink = await ana.page.evaluate(async () =>
         (await globalThis.peerloom?.session.locks())?.link('read'),
       );
-      expect(readLink).toBe(linkOf('read', origin));
+      // Releases up to 1.5 gave readers the writers' secret.
+      expect(readLink).toBe(['e5719082'].includes(commit) ? linkOf('read', origin) : undefined);
       await ana.append(' And on it goes.');
       const guest = await Writer.open(await browser.newContext(tall), linkOf('edit', server.url));
       // The link may name another document.

@@ -66,11 +66,11 @@ export const rulePlants = [
     'ERASE1',
     'unknown-kind-erased',
     'a newer version’s document is erased blindly',
-    'src/space/erasure/tidy.ts',
-    ['!erasableKinds.includes(', 'false && ('],
+    'src/space/erasure/described.ts',
+    ['kind => !isKnownKind(kind)', 'kind => false'],
   ),
   plant('ERASE2', 'deleted-files-stay', 'deleted files outlive an erasure', 'src/space/erasure/tidy.ts', [
-    'tidyFiles(editor, fileListIdOf(spaceId));',
+    'tidyFiles(editor);',
     '',
   ]),
   plant(

@@ -310,6 +310,20 @@ const plants = [
     'for (const one of chosen) one.hide();',
     '',
   ]),
+  plant(
+    'reply-for-readers',
+    0,
+    'a guest’s private reply is stored as it is',
+    'src/services/guest-links/records.ts',
+    ["{ ...reply, text: '' }", 'reply'],
+  ),
+  plant(
+    'floor-never-rises',
+    0,
+    'a later reading link opens what was deleted since the first',
+    'src/space/readers/readers.ts',
+    ['record.batch, closesPast)', 'record.batch, false)'],
+  ),
 ];
 
 /** The bugs that one short act finds. The others are sought in whole years. */
@@ -323,7 +337,7 @@ const foundByAct = {
   season: ['window-hides-bookings', 'one-clock-expires', 'release-ignored'],
   potluck: ['private-reply-shared', 'waiting-guest-submitted', 'promotion-renamed'],
   rules: ['limit-ignored', 'removed-stays-listed'],
-  readers: ['past-for-readers', 'trash-for-readers'],
+  readers: ['past-for-readers', 'trash-for-readers', 'reply-for-readers', 'floor-never-rises'],
   arrival: ['promise-acknowledged', 'words-not-salvaged'],
 };
 

@@ -22,7 +22,7 @@ export interface Keyring {
   readonly under?: readonly BatchId[];
   /** The seed of the editing link that this device gives out. */
   readonly ownSeed?: string;
-  /** The device has given out a reading link for `key`, which needs a floor (src/space/readers/SPEC.md). */
+  /** The device has given out a reading link for `key`, and not yet closed the past for it (READER7). */
   readonly givesReadingLink?: true;
   /** Signed batches: the access lists, and the other records under `under`. Each has been verified. */
   readonly records: readonly string[];

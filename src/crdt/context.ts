@@ -47,6 +47,8 @@ export interface Context {
   readonly forebears?: (replicaId: ReplicaId) => readonly ReplicaId[];
   /** @internal In a space: the hash that stands for a removed member of a 2P-Set once history is erased. */
   readonly erasedNameOf?: (value: Value) => string;
+  /** @internal In a space: the keys of values that only writers may read (src/base/writers-box.ts). */
+  readonly writersKeys?: () => Iterable<Uint8Array>;
 }
 
 /**

@@ -19,6 +19,10 @@ export interface ErasurePort {
   carry(operations: Carried, encoded: Section): void;
   /** As `Documents.save`. */
   save(): SavedDocuments;
+  /** Whether a reader has applied states since it was opened. */
+  hasStates(): boolean;
+  /** A reader's documents show these until its floor's states arrive. */
+  show(states: SavedDocuments): void;
   /** They leave with the next edit. */
   addSections(sections: readonly Section[]): void;
 }
@@ -29,6 +33,8 @@ export function erasurePortOf({ delivery, log, writeQueue }: Wiring): ErasurePor
     documents,
     isStored: id => log.has(id) && writeQueue.has(id),
     save: () => documents.save(),
+    hasStates: () => delivery.hasStates,
+    show: states => void delivery.restoreStates({ states, later: [] }),
     addSections: sections => sections.forEach(section => documents.addPending(section)),
     carry: (operations, encoded) => {
       if (typeof documents.applyCarried(operations) !== 'string') documents.addPending(encoded);

@@ -17,7 +17,7 @@ import { Seams } from '../replica/documents/seams.ts';
 import type { Profile } from '../replica/peers/profile.ts';
 import type { ReplicaDriver, Shown } from '../replica/replica-driver.ts';
 import type { Replica } from '../replica/replica.ts';
-import type { ReopenReason } from './runtime/service.ts';
+import { generationOf } from '../sync/generation.ts';
 
 export type Notify<Change> = (changes: readonly Change[], author: Profile | undefined) => void;
 
@@ -208,6 +208,10 @@ export class ValuesSession {
     this.#documents = documents;
   }
 
+  /** As that of `SpaceDocuments`. */
+  get generation(): number {
+    return this.#documents.generation;
+  }
   /** For reading; edit it through `transact` only. */
   get document(): Document {
     return this.#documents.driver.replica.document(this.documentId);
@@ -258,6 +262,11 @@ export class SpaceDocuments {
     return known;
   }
 
+  /** Rises when this device has erased its history. Undo steps from before hold erased content. */
+  get generation(): number {
+    return generationOf(this.driver.replica);
+  }
+
   /** Called for every change of any document, no matter who made it. */
   subscribe(notify: Reader): () => void {
     return this.#readers.subscribe(notify);
@@ -304,14 +313,15 @@ export class SpaceDocuments {
   }
 
   /** The driver has replaced `previous`. Editors keep their caret and what they can undo. */
-  attach(previous: Replica, reason?: ReopenReason): void {
+  attach(previous: Replica): void {
     const { replica } = this.driver;
     const { selection } = previous;
     this.#seams = new Seams(replica);
     for (const [documentId, session] of [...this.#texts]) {
       const [old, text] = [previous.text(documentId), replica.text(documentId)];
       const undoable = previous.undoable(documentId);
-      if (undoable.length > 0 && reason !== 'history-erased') replica.resumeUndo(documentId, undoable);
+      if (undoable.length > 0 && generationOf(previous) === this.generation)
+        replica.resumeUndo(documentId, undoable);
       const was = old.toString();
       const is = text.toString();
       const caret = selection?.documentId === documentId ? selection : undefined;

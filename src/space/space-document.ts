@@ -79,7 +79,7 @@ export class SpaceDocument<Shape = unknown> {
   readonly #held: HeldValues;
   readonly #texts = new Map<string, SpaceText>();
   readonly #snapshot = new MapSnapshot();
-  readonly #undo = new UndoStacks();
+  readonly #undo = new UndoStacks(() => this.#values.generation);
   /** For each subscriber, the changes that it has not been notified of yet. */
   readonly #queues = new Map<Subscriber, SpaceChange[]>();
   /** The replica's document, as it was last used. */

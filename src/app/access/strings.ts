@@ -43,6 +43,14 @@ export const strings = {
       'locks.access.needsLock',
       'Reading links aren’t on in this space yet. If you turn them on, everyone who is here can still edit, and the link you have shared keeps working.',
     ),
+    needsNewLink: t(
+      'locks.access.needsNewLink',
+      'A reading link would also open what was deleted. Make a new link first.',
+    ),
+    askForNewLink: t(
+      'locks.access.askForNewLink',
+      'A reading link would also open what was deleted. Ask an admin to make a new link first.',
+    ),
     choose: t('locks.access.choose', 'Choose what the link allows.'),
     allow: t('locks.access.allow', 'Turn on reading links'),
     allowAsOffer: t('locks.access.allowAsOffer', 'Turn on reading links…'),

@@ -42,6 +42,7 @@ export class WsAccess extends LitElement {
   readonly #access = new AccessController(this);
   /** Empty: there is none of this kind. */
   #link = '';
+  #reading: { readonly key: string | undefined; readonly link: string } | undefined;
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     const { session } = this;
@@ -54,14 +55,23 @@ export class WsAccess extends LitElement {
     const { locks: access } = this.#access;
     const isOwn = this.kind === (session.isReader ? 'read' : 'edit');
     if (this.#isUnchosen) this.#link = '';
-    else
-      this.#link = access === undefined ? (isOwn ? session.shareLink() : '') : (access.link(this.kind) ?? '');
+    else if (access === undefined) this.#link = isOwn ? session.shareLink() : '';
+    else this.#link = this.kind === 'edit' ? (access.link('edit') ?? '') : this.#readingLink(access);
+  }
+  /** Asking for it closes the past, so that happens once for each choice, and again only under another key. */
+  #readingLink(access: Locks): string {
+    const key = this.session?.replica.gate?.keyHash.join();
+    const isSeveral = access.state.lock?.isSeveral;
+    if (this.#reading === undefined || this.#reading.link === '' || this.#reading.key !== key || isSeveral)
+      this.#reading = { key, link: access.link('read') ?? '' };
+    return this.#reading.link;
   }
   get #isUnchosen(): boolean {
     return this.kind === 'edit' && this.session?.lockState()?.hasEditLink === false;
   }
   async #choose(session: Pick<SpaceSession, 'locks'>, kind: LinkKind): Promise<void> {
     this.kind = kind;
+    this.#reading = undefined;
     tell(this, 'access-pressed');
     if (!this.#isUnchosen) return;
     (this.#access.locks ?? (await session.locks())).link('edit');
@@ -98,6 +108,19 @@ export class WsAccess extends LitElement {
     if (lock?.isSeveral === true) return says(strings.several);
     if (session.awaitedSince !== undefined || role !== 'writer') return says(strings.notYet);
     if (this.#isUnchosen) return says(strings.choose);
+    if (lock?.showsHistory)
+      return html`${says(mayRotate ? strings.needsNewLink : strings.askForNewLink)}
+      ${
+        mayRotate
+          ? html`<button
+              type="button"
+              class="button"
+              @click=${() => tell(this, 'lock-asked', { type: 'renew' })}
+            >
+              ${all.links.renew}
+            </button>`
+          : nothing
+      }`;
     if (!mayRotate && founder !== undefined) return says(strings.ask(knownName(session, founder)));
     const allow = (): void => {
       if (mayRotate) void this.#allowReading(session, access);

@@ -542,7 +542,28 @@ describe('notices', () => {
   });
 });
 
+test('[READER7] Share asks for a reading link at each choice and copy, and at no render', async () => {
+  locks.show({ lock: lockOf([1, 2]) });
+  open();
+  await shareReading();
+  await expect.element(page.getByRole('textbox', { name: 'Invitation link' })).toHaveValue(locks.readingLink);
+  locks.show({ removed: [] });
+  await page.getByText('Options').click();
+  expect(locks.readingLinkCount).toBe(1);
+  await button('Copy link').click();
+  await expect.poll(() => locks.readingLinkCount).toBe(2);
+});
+
 describe('admins are asked for a new link', () => {
+  test('in Share, if a reading link would open the history', async () => {
+    locks.show({ lock: { ...lockOf([1, 2]), showsHistory: true } });
+    open();
+    await shareReading();
+    await page.getByRole('dialog').getByRole('button', { name: 'Make a new link…' }).click();
+    await expect.element(page.getByText('Make a new link?')).toBeVisible();
+    expect(locks.made).toEqual([]);
+  });
+
   test('until there is one, after somebody has replaced a recovery code', async () => {
     locks.show({ replacedCodes: [device(2)] });
     open();

@@ -56,7 +56,10 @@ export class Editing<Session extends ContentSession = SpaceSession> {
   readonly items: Items;
   /** What the last action deleted, for the Undo notice; undefined after any other action. */
   lastDeleted: { readonly title: string } | undefined;
-  readonly #steps: Record<'undo' | 'redo', Step[]> = { undo: [], redo: [] };
+  #held: Record<'undo' | 'redo', Step[]> & { readonly generation?: number | undefined } = {
+    undo: [],
+    redo: [],
+  };
   /** The typing that the top of the undo stack reverts. */
   #typing: Typing | undefined;
   /** Collects the inverses during `asOneStep`. */
@@ -70,6 +73,13 @@ export class Editing<Session extends ContentSession = SpaceSession> {
   }
 
   // ── Undo ───────────────────────────────────────────────────────────────────────────────────────
+
+  /** An erasure of history empties them. */
+  get #steps(): Record<'undo' | 'redo', Step[]> {
+    const { generation } = this.values;
+    if (generation !== this.#held.generation) this.#held = { undo: [], redo: [], generation };
+    return this.#held;
+  }
 
   /** `typing`: all edits with the same one are undone together. */
   apply(edit: Edit, typing?: Typing): void {

@@ -1,6 +1,8 @@
 /** Finds the documents, headings and cards that links lead to, and the links that lead to them. */
 import { hasCards } from '../../base/document-kinds.ts';
 import type { DocumentId } from '../../base/ids.ts';
+import type { StoredKey } from '../../base/stored-keys.ts';
+import { erasedNameOf } from '../../replica/documents/erased-names.ts';
 import { formerKeysOf } from '../../replica/documents/former-ids.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { foldersAbove } from '../../workspace/model/folder-path.ts';
@@ -38,12 +40,14 @@ export function headingsIn(session: Pick<LinkSession, 'pageOf'>, documentId: Doc
   return headings;
 }
 
-/** By slug: where the heading is that had it before it was reworded. Links are never rewritten for that. */
-const formerSlugs = 'former-slugs';
+/** By the hash of a slug: where the heading is that had it before it was reworded. Links are never rewritten for that. */
+const formerSlugs = 'former-slugs' satisfies StoredKey<'page'>;
 
 export function recordSlug(session: LinkSession, documentId: DocumentId, slug: string, at: number): void {
   const anchor = anchorValue(session.pageOf(documentId).anchorOf(at, at + 1));
-  session.valuesOf(documentId).transact(document => void document.map(formerSlugs).set(slug, anchor));
+  session
+    .valuesOf(documentId)
+    .transact(document => void document.map(formerSlugs).set(erasedNameOf(slug), anchor));
 }
 
 export function headingOf(session: LinkSession, documentId: DocumentId, part: string): Heading | undefined {
@@ -53,7 +57,9 @@ export function headingOf(session: LinkSession, documentId: DocumentId, part: st
   if (named !== undefined) return named;
   const page = session.pageOf(documentId);
   const former = session.valuesOf(documentId).document.map(formerSlugs);
-  const key = former.keys().find(one => one === slug || one === slugOf(slug));
+  // Versions up to 2.0 stored the slug itself.
+  const stored = former.keys();
+  const key = [slug, slugOf(slug)].flatMap(one => [erasedNameOf(one), one]).find(one => stored.includes(one));
   const anchor = key === undefined ? undefined : anchorFrom(former.get(key));
   const at = anchor && page.positionOf(anchor)?.from;
   return (

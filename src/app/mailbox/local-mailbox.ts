@@ -1,4 +1,5 @@
 /** The mailbox of the space that is open in this tab. */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import type { GuestService } from '../../guests/members/service.ts';
 import { guestLinksMap, liveLinks } from '../../services/guest-links/links.ts';
@@ -27,7 +28,7 @@ const othersMs = { first: 3000, every: 120_000 };
 const ownFirstMs = 20_000;
 
 /** In the root of the catalogue: the mailbox was declined when the space was first shared. */
-const declinedKey = 'mailboxDeclined';
+const declinedKey = 'mailboxDeclined' satisfies StoredKey<'catalogue'>;
 
 export class LocalMailbox extends MailboxService implements MailboxSession {
   readonly #runtime: SpaceRuntime;

@@ -3,15 +3,9 @@ import type { DocumentId } from '../../base/ids.ts';
 import { readBookings, readSlots, type SheetSlot } from '../../services/bookings/booking-sheet.ts';
 import { nodeHashOf } from '../../services/guest-links/answer.ts';
 import { singleAttemptOf, readWaiters } from '../../services/bookings/waiting-list.ts';
-import {
-  guestOf,
-  isRequestWithdrawn,
-  isStored,
-  requestIdOf,
-  readIsKept,
-} from '../../guests/members/guest-requests.ts';
+import { guestOf, isRequestWithdrawn, isStored, readIsKept } from '../../guests/members/guest-requests.ts';
 import { slotsByNode } from '../../guests/members/items.ts';
-import { profileOf, readGuests } from '../../services/guest-links/records.ts';
+import { requestIdOf, profileOf, readGuests } from '../../services/guest-links/records.ts';
 import { isPast, isDenied } from '../../workspace/model/sheet.ts';
 import { shownTitle } from '../documents/dates/local-dates.ts';
 import type { DocumentsSession, ContentSession } from '../session/space-session.ts';

@@ -3,11 +3,11 @@ import { guestIdPrefix, type DeviceId, type DocumentId } from '../../base/ids.ts
 import { readBookings } from '../../services/bookings/booking-sheet.ts';
 import { addSlotNode, addRequest } from '../../services/bookings/sheet-edits.ts';
 import { joinWaitingList, moveUp } from '../../services/bookings/waiting-list.ts';
-import { requestIdOf, withdrawRequest } from '../../guests/members/guest-requests.ts';
+import { withdrawRequest } from '../../guests/members/guest-requests.ts';
 import { reconcile } from '../../guests/members/intake.ts';
 import { itemOf } from '../../guests/members/items.ts';
 import { addGuestLink } from '../../services/guest-links/links.ts';
-import { markRemoved, storeAnswer } from '../../services/guest-links/records.ts';
+import { requestIdOf, markRemoved, storeAnswer } from '../../services/guest-links/records.ts';
 import { handleOf, mentionsOf } from '../../ui/mentions.ts';
 import { beginThread, deleteComment, readThreads, reply } from '../comments/comments.ts';
 import { addCard, addColumn, assign, boardTree, readBoard } from '../../workspace/model/board.ts';

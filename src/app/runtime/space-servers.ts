@@ -6,6 +6,7 @@
  * catalogue, and syncs like any other change. A tab without it joins every server that it knows: that is a
  * joiner, or a member of a space that has no list.
  */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import type { Mesh } from '../../net/webrtc/mesh.ts';
 import { serversAmong } from '../../net/webrtc/server-addresses.ts';
 import { rankServers, serversJoined } from '../../net/webrtc/server-ranks.ts';
@@ -23,7 +24,7 @@ export interface OpenedSpace {
 }
 
 /** The list's name in the root of the catalogue. */
-const key = 'servers';
+const key = 'servers' satisfies StoredKey<'catalogue'>;
 
 export function followServers(
   mesh: Pick<Mesh, 'setServers'>,

@@ -126,6 +126,8 @@ export interface PageSession extends BoundText {
 
 /** A document of named values: a board, a poll, the catalogue of a space. */
 export interface ValuesSession {
+  /** Rises when this device has erased its history. */
+  readonly generation?: number;
   /** For reading; edit it only through `transact`. */
   readonly document: Document;
   transact(edits: (document: Document) => void): void;

@@ -155,6 +155,9 @@ export class WsShare extends LitElement {
   }
 
   readonly #linkTaken = (): void => {
+    // That closes the past, also for what was deleted while this dialog was open.
+    if (this.#audience === 'members' && this.access === 'read')
+      void this.session?.locks().then(access => access.link('read'));
     if (this.#audience === 'members' && this.session?.mailbox !== undefined)
       this.renderRoot.querySelector('ws-delivery')?.takeDefault();
   };

@@ -23,6 +23,7 @@ export class PlainAccess implements Locks {
   isKnown = false;
   others: readonly Candidate[] = [];
   refusal: LockRefusal | undefined;
+  readingLinkCount = 0;
   readonly made: NewLock[] = [];
   readonly answers: boolean[] = [];
   readonly readingLink = 'http://localhost:8080/#s=AgIreading';
@@ -46,7 +47,8 @@ export class PlainAccess implements Locks {
     if (lock?.isSeveral === true) return undefined;
     if (kind === 'edit' && role === 'writer' && !this.state.hasEditLink) this.show({ hasEditLink: true });
     if (kind === 'edit') return role === 'reader' ? undefined : this.#ownLink();
-    return lock === undefined && role !== 'reader' ? undefined : this.readingLink;
+    this.readingLinkCount++;
+    return role === 'reader' || (lock && !lock.showsHistory) ? this.readingLink : undefined;
   }
   candidates(): Promise<readonly Candidate[]> {
     return Promise.resolve(this.others);

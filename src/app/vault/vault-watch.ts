@@ -1,8 +1,9 @@
 /** Loads the vault's code if this space has a vault, or this device is setting one up. */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 
 /** The entry's name in the root of the catalogue. */
-export const entryKey = 'vault';
+export const entryKey = 'vault' satisfies StoredKey<'catalogue'>;
 export const notesKeyOf = (spaceId: string): string => `peerloom vault ${spaceId}`;
 
 /** `report`: shows a message, whichever screen is open. */

@@ -32,6 +32,9 @@ export interface Kept {
  */
 const inVainMax = 64;
 
+/** @internal Stored. No program's key begins so (src/space/values/slots.ts). */
+export const erasedPrefix = '\0\0#';
+
 /** Shared by containers that have no values inside. Never written to. */
 const nobody = new Map<string, Container | Map<number, Container>>();
 
@@ -64,6 +67,8 @@ export class Container {
    * those are not saved.
    */
   edited = false;
+  /** @internal For a map in a space: an erasure has replaced one of its keys by a hash. */
+  hasErasedKey = false;
   /** @internal For a map: the keys under which anything has changed, at any depth. */
   journal: Journal<string> | undefined = undefined;
   #leaf: unknown = undefined;
@@ -108,6 +113,7 @@ export class Container {
     const known = this.child(key, kind);
     if (known !== undefined) return known;
     const child = new Container({ parent: this.id, key, kind }, this);
+    if (key.startsWith(erasedPrefix)) this.hasErasedKey = true;
     const named = this.children.get(key);
     if (named === undefined) this.children.set(key, child);
     else if (named instanceof Map) named.set(kind, child);

@@ -11,14 +11,9 @@ import {
   singleEntryOf,
 } from '../../services/bookings/waiting-list.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import { requestKeyOf, type GuestAnswer, type GuestRequest } from '../../services/guest-links/answer.ts';
-import { hashOf } from '../../services/guest-links/keys.ts';
-import { readGuest, type Guest } from '../../services/guest-links/records.ts';
+import type { GuestAnswer } from '../../services/guest-links/answer.ts';
+import { readGuest, requestIdOf, type Guest } from '../../services/guest-links/records.ts';
 import { isPast } from '../../workspace/model/sheet.ts';
-
-/** Every writer derives the same id, and the Raft group decides an id once (GUEST5). */
-export const requestIdOf = ({ id }: Pick<Guest, 'id'>, request: GuestRequest): string =>
-  `${id}.${hashOf(requestKeyOf(request), 16)}`;
 
 /** Whether the sheet has the request with this id, as a booking request or on a waiting list (GUEST23). */
 export const isStored = (document: Document, name: string): boolean =>

@@ -13,10 +13,16 @@ import {
   type GuestRequest,
 } from '../../services/guest-links/answer.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
-import { isStored, requestIdOf, withdrawRequest } from './guest-requests.ts';
+import { isStored, withdrawRequest } from './guest-requests.ts';
 import { reconcile, type Answerable } from './intake.ts';
 import { itemOf } from './items.ts';
-import { hasRoom, readGuests, storeAnswer, type Guest } from '../../services/guest-links/records.ts';
+import {
+  requestIdOf,
+  hasRoom,
+  readGuests,
+  storeAnswer,
+  type Guest,
+} from '../../services/guest-links/records.ts';
 
 export interface Entry {
   readonly name: string;

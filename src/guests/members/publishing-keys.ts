@@ -4,6 +4,7 @@
  * writes, so it is also encrypted to the space's first secret, which readers never get: a device that joins
  * then needs nobody to be online.
  */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { deviceIdOf } from '../../base/ids.ts';
 import { writersIn } from '../../replica/access/new-access-list.ts';
@@ -21,7 +22,7 @@ import { ignoreExpected } from '../../space/runtime/failures.ts';
  * The devices' X25519 public keys, in the catalogue; the map's name is stored. Certificates are at the start
  * of the log, which an old space should read only once.
  */
-const encryptionKeysMap = 'sealingKeys';
+const encryptionKeysMap = 'sealingKeys' satisfies StoredKey<'catalogue'>;
 
 export class PublishingKeys {
   readonly #runtime: SpaceRuntime;

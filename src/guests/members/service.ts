@@ -6,7 +6,6 @@
  * The **view** is the copy of a document that is published for guests, and the **inbox** has their answers.
  * Both are on the server, as is the space's own mailbox, through which members exchange changes.
  */
-import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
 import { catalogueIdOf, decisionRecordIdOf, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import { isAnswerableKind, type AnswerableKind } from '../../base/document-kinds.ts';
@@ -370,7 +369,7 @@ export class GuestService implements Service {
   }
 
   async #mailboxesOf({ id, secret }: GuestLink): Promise<LinkMailboxes> {
-    assert(secret !== undefined, 'a link that is served has its secret');
+    if (secret === undefined) throw new TransientFailure('this device lacks the key of the link’s secret');
     const mailboxes =
       this.#mailboxes.get(id) ?? new LinkMailboxes((await this.#load()).tools, this.#host, id, secret);
     this.#mailboxes.set(id, mailboxes);

@@ -53,11 +53,17 @@ import {
   readIsKept,
   replyReader,
   storedRequestsOf,
-  requestIdOf,
   withdrawRequest,
 } from './guest-requests.ts';
 import { formerTitleIn, itemIdsOf, itemOf, slotsByNode, type ViewLookup } from './items.ts';
-import { copyName, plainName, profileOf, readGuest, type Guest } from '../../services/guest-links/records.ts';
+import {
+  requestIdOf,
+  copyName,
+  plainName,
+  profileOf,
+  readGuest,
+  type Guest,
+} from '../../services/guest-links/records.ts';
 import { expiryFinder, extents, windowOf, type Extent } from './sheet-window.ts';
 import type { Shown } from './views.ts';
 import {

@@ -7,6 +7,7 @@ import { decode, readSome, Writer, type Reader } from '../../base/codec.ts';
 import { idBytes, type DocumentId, type ReplicaId } from '../../base/ids.ts';
 import { clockEntriesMax, counterMax } from '../../base/limits.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import type { Floor } from '../../sync/access/floor.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import { statesSection, type Batch, type Section } from '../../sync/batch.ts';
 import { span } from '../../sync/numbers.ts';
@@ -51,9 +52,19 @@ export interface PublishedStates {
  * needs, so the log must be replayed.
  */
 export function statesIn(batch: Batch, log: BatchLog): (PublishedStates | 'lacking' | 'malformed')[] {
-  return piecesIn(batch, log).flatMap(({ piece, pieces }, at, all) =>
+  return piecesIn(batch, log.floor).flatMap(({ piece, pieces }, at, all) =>
     piece + 1 === pieces ? assemble(batch, all.slice(0, at + 1), pieces, log) : [],
   );
+}
+
+export const hasStates = (batch: Batch, floor: Floor): boolean => piecesIn(batch, floor).length > 0;
+
+/** The first publication in these batches, which is the one of all documents. Undefined unless it is whole. */
+export function statesPublishedIn(batches: readonly Batch[], floor: Floor): SavedDocuments | undefined {
+  const own = batches.filter(({ replicaId }) => replicaId === batches[0]?.replicaId);
+  const found = own.flatMap(batch => piecesIn(batch, floor));
+  const read = decode(concatBytes(...found.slice(0, found[0]?.pieces).map(({ bytes }) => bytes)), readStates);
+  return read.ok ? read.value.states : undefined;
 }
 
 interface Piece {
@@ -62,7 +73,7 @@ interface Piece {
   readonly bytes: Uint8Array;
 }
 
-function piecesIn({ body }: Batch, { floor }: BatchLog): Piece[] {
+function piecesIn({ body }: Batch, floor: Floor | undefined): Piece[] {
   return (body.type === 'operations' ? body.sections : []).flatMap(({ kind, documentId, operations }) => {
     if (kind !== statesSection || documentId !== floor?.hash) return [];
     const read = decode(operations, reader => ({
@@ -80,7 +91,7 @@ function assemble(last: Batch, found: Piece[], count: number, log: BatchLog): Re
     if (batch.sequence <= (log.floor?.clock.get(batch.replicaId) ?? 0)) return 'malformed';
     batch = batch.previous && log.get(batch.previous);
     if (batch === undefined) return 'lacking';
-    found.unshift(...piecesIn(batch, log));
+    found.unshift(...piecesIn(batch, log.floor));
   }
   const read = decode(concatBytes(...found.slice(-count).map(({ bytes }) => bytes)), readStates);
   if (!read.ok) return 'malformed';

@@ -16,10 +16,12 @@ import type { BatchId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { Key, Keyring } from '../../base/keyring.ts';
 import { asideBatchesMax, accessRecordsMax } from '../../base/limits.ts';
 import { secretBytes, spaceKeysOf } from '../../base/space-keys.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import {
   decodeBatch,
   recordKinds,
   signedMessage,
+  statesSection,
   type Section,
   type Batch,
   type RecordBody,
@@ -86,6 +88,8 @@ export class Gate {
   readonly keyHash: Uint8Array;
   /** Batches of earlier generations that the disk has although it has moved. */
   readonly leftovers: Batch[] = [];
+  /** A reading link was handed out here, and the floor may have to rise to this clock (READER7). */
+  closingAt: ReadonlyVectorClock | undefined;
   readonly #config: GateConfig;
   readonly #device: PublicKey;
   readonly #secret: Uint8Array;
@@ -102,6 +106,8 @@ export class Gate {
   readonly #generations = new Map<PublicKey, number>();
   readonly #floors: Floors;
   #generation = 0;
+  /** For this many access lists. */
+  #olderKeys: { readonly lists: number; readonly keys: readonly Uint8Array[] } | undefined;
   #aside = new Aside<Arrival>();
   #line: AccessChain = [];
   #access: Access = accessOf([], []);
@@ -142,8 +148,16 @@ export class Gate {
     return this.hidesPast ? this.#floors.inForce : undefined;
   }
   /** Whether readers must not get this batch (READER2). Their logs cannot fork, so they get no forked one. */
-  isWithheld(batch: Numbered, log: Pick<BatchLog, 'forked'>): boolean {
-    return this.hidesPast && (this.floor?.covers(batch) !== false || log.forked.has(batch.replicaId));
+  isWithheld(batch: Numbered, log: Pick<BatchLog, 'forked' | 'clock'>): boolean {
+    if (!this.hidesPast) return false;
+    const isClosing = batch.sequence < (this.closingAt?.get(batch.replicaId) ?? 0);
+    return (
+      isClosing || this.floor?.covers(batch) !== false || log.forked.has(batch.replicaId) || this.isSplit(log)
+    );
+  }
+  /** Floors were made apart. Readers get nothing until a further one covers them (READER8). */
+  isSplit({ clock }: Pick<BatchLog, 'clock'>): boolean {
+    return this.#floors.isSplitAt(clock);
   }
   mayWrite(deviceKey: Uint8Array): boolean {
     return this.#access.writers.has(toHex(deviceKey));
@@ -167,8 +181,13 @@ export class Gate {
       if (from === undefined && batch.sequence < countOf(batch.replicaId)) return true;
     return false;
   }
-  /** The storage keys of earlier secrets: they open older files. */
+  /** The storage keys of earlier secrets: they open older files and private replies. */
   olderKeys(): Uint8Array[] {
+    if (this.#olderKeys?.lists !== this.#line.length)
+      this.#olderKeys = { lists: this.#line.length, keys: this.#findOlderKeys() };
+    return [...this.#olderKeys.keys];
+  }
+  #findOlderKeys(): Uint8Array[] {
     const { crypto, keyring } = this.#config;
     const left = keyring.rooms.map(({ secret }) => bytesIn(secret));
     // The key that two concurrent access lists share opens neither, so the device's earlier secrets are tried
@@ -324,6 +343,8 @@ export class Gate {
     const { writers } = this.#access;
     const { floor } = this;
     this.note(batch);
+    // A mailbox, or a peer that knows only an earlier floor, may still offer it.
+    if (this.isAboveFloor && this.floor?.covers(batch)) return [];
     const admitted: Arrival[] = [];
     if (this.counts(batch)) this.#aside.drain(arrival, has, admitted);
     else this.#aside.add(arrival);
@@ -361,7 +382,11 @@ export class Gate {
 
   /** Learns from a batch whose signature holds: whose log it begins, or what it records. */
   note(batch: Batch): void {
-    if (batch.body.type === 'operations') return;
+    if (batch.body.type === 'operations') {
+      for (const { kind, documentId } of batch.body.sections)
+        if (kind === statesSection && !this.isErased(batch)) this.#floors.notePublication(documentId, batch);
+      return;
+    }
     if (batch.body.type === 'certificate') {
       this.certify(batch.replicaId, batch.body.deviceKey);
       const device = toHex(batch.body.deviceKey);

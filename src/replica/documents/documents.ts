@@ -79,7 +79,7 @@ export class Documents {
   readonly #carriedIn: CarriedIn | undefined;
   /** The carried-over operations (`CarriedIn`) that are being applied. */
   #carried: Carried | undefined;
-  readonly #shared: Pick<Context, 'stamp' | 'forebears'>;
+  readonly #shared: Pick<Context, 'stamp' | 'forebears' | 'writersKeys'>;
   /**
    * Counts for all texts together. A document has its own counter, since its versions name what it
    * knows and nothing else.
@@ -100,7 +100,7 @@ export class Documents {
   constructor(
     replicaId: ReplicaId,
     engine: DocumentEngine,
-    shared: Pick<Context, 'stamp' | 'forebears'>,
+    shared: Pick<Context, 'stamp' | 'forebears' | 'writersKeys'>,
     carriedIn?: CarriedIn,
   ) {
     this.#carriedIn = carriedIn;

@@ -6,7 +6,7 @@ import { toHex, utf8 } from '../../base/bytes.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { contains } from '../../clocks/dotted-version-vector.ts';
-import type { Container } from '../../crdt/document/container.ts';
+import { erasedPrefix, type Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { registerKind, type LeafOp } from '../../crdt/document/kinds.ts';
 import {
@@ -20,15 +20,13 @@ import type { ClearableRegister } from '../../crdt/registers/clearable-register.
 import type { MVSetOp } from '../../crdt/registers/messages.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
 
-/** Stored. No program's key begins so (src/space/values/slots.ts). */
-const prefix = '\0\0#';
-
-export const isErasedName = (value: Value): boolean => typeof value === 'string' && value.startsWith(prefix);
+export const isErasedName = (value: Value): boolean =>
+  typeof value === 'string' && value.startsWith(erasedPrefix);
 
 export const erasedNameOf = (value: Value): string =>
   isErasedName(value)
     ? (value as string)
-    : prefix + toHex(nobleCrypto.hashParts('peerloom/erased', [utf8(valueKey(value))]).subarray(0, 12));
+    : erasedPrefix + toHex(nobleCrypto.hashParts('peerloom/erased', [utf8(valueKey(value))]).subarray(0, 12));
 
 /** The container that has the history of this one, under either name. Two carriers may name it differently. */
 export function counterpartOf(document: Document, { parent, key, kind }: ContainerId): Container | undefined {
@@ -43,7 +41,7 @@ export function counterpartOf(document: Document, { parent, key, kind }: Contain
   return name === undefined ? undefined : map?.child(name, kind);
 }
 
-const containerAt = (document: Document, { parent, key, kind }: ContainerId): Container | undefined =>
+export const containerAt = (document: Document, { parent, key, kind }: ContainerId): Container | undefined =>
   parent === undefined ? document.containers : containerAt(document, parent)?.child(key, kind);
 
 /** The values that take the batch's edits under the names that it gives them. */
@@ -101,6 +99,9 @@ export function withoutErasedEdits(batch: DocumentBatch): DocumentBatch {
     const first = next;
     next += counters;
     if (entry.type !== 'edit' || parent === undefined || !pathOf(container).some(isErasedName)) return entry;
+    // The deletion of a key still counts. All that it has overwritten there is blank.
+    if (kind === registerKind.code && !pathOf(parent).some(isErasedName))
+      return { ...entry, ops: (entry.ops as readonly MVSetOp[]).map(op => ({ ...op, overwrites: [] })) };
     const ops = Array.from({ length: counters }, (_, at) => ({
       type: 'touch' as const,
       id: { replicaId, counter: first + at },

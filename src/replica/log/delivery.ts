@@ -55,6 +55,7 @@ export class Delivery {
   #isOutdated = false;
   /** A reader's new states need batches that memory has dropped, so no checkpoint is good any more. */
   needsReplay = false;
+  hasStates = false;
 
   constructor(context: DeliveryContext) {
     this.#context = context;
@@ -77,6 +78,7 @@ export class Delivery {
       {
         stamp: overwritten => hybridClock.stampOver(overwritten, config.clock.wallMs()),
         forebears: name => log.forebearsOf(name),
+        writersKeys: () => [config.keys.storage, ...(config.gate?.olderKeys() ?? [])],
       },
       (batch, section) => config.gate?.carriedIn(batch, section, log),
     );
@@ -148,19 +150,20 @@ export class Delivery {
     if (log.floor === undefined) return;
     for (const published of config.gate?.statesIn(batch, log) ?? []) {
       if (published === 'lacking') this.needsReplay = true;
-      else if (published === 'malformed' || !this.#restoreStates(published))
+      else if (published === 'malformed' || !this.restoreStates(published))
         output.refuse('states: malformed', batch.replicaId);
     }
   }
-  #restoreStates({ states, later }: PublishedStates): boolean {
+  restoreStates({ states, later }: PublishedStates): boolean {
     const saved = this.#documents.save();
     const documents = this.newDocuments();
     const refusal = documents.restore({
       texts: new Map([...saved.texts, ...states.texts]),
       documents: new Map([...saved.documents, ...states.documents]),
     });
-    if (refusal === undefined) this.replaceDocuments(documents, later);
-    return refusal === undefined;
+    if (refusal !== undefined) return false;
+    this.replaceDocuments(documents, later);
+    return (this.hasStates = true);
   }
 
   /** A batch that was read from disk on opening. It causes no effects. */

@@ -10,6 +10,7 @@
  * unless it is confirmed. It is unrelated to a **held ticket**, a place that a device has booked ahead for
  * offline sign-up.
  */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { isId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -108,7 +109,7 @@ export interface BookingSheet {
   readonly isContested?: boolean;
 }
 
-export const sheetTree = 'bookables';
+export const sheetTree = 'bookables' satisfies StoredKey<'bookings'>;
 const nodes = (document: Document) => document.tree(sheetTree);
 export const resourceOf = (documentId: DocumentId, key: string): string => `${documentId}/${key}`;
 

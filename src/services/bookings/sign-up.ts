@@ -1,6 +1,8 @@
 /** A sheet's question, and whether it accepts new requests (BOOK6). */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import { plainLine } from '../../base/plain-line.ts';
 import { answers, questionTagOf, type SheetReply } from '../../base/sheet-reply.ts';
+import { decryptForWriters, encryptForWriters } from '../../base/writers-box.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { memberEntryOf } from './waiting-list.ts';
@@ -14,9 +16,9 @@ const lineOf = (value: Value | undefined): string =>
 export const questionOf = ({ root }: Document): string => lineOf(root.get('question'));
 
 /** Its value is the question whose replies are shared, so a question that is written concurrently is private. */
-export const sharedQuestionKey = 'sharedQuestion';
+export const sharedQuestionKey = 'sharedQuestion' satisfies StoredKey<'bookings'>;
 /** Version 1.5 wrote this instead, once the sheet had had another question. */
-export const sharedLaterQuestionKey = 'sharedLaterQuestion';
+export const sharedLaterQuestionKey = 'sharedLaterQuestion' satisfies StoredKey<'bookings'>;
 /** Whether guests see the replies (GUEST20). */
 export const sharesReplies = (document: Document): boolean =>
   questionOf(document) !== '' &&
@@ -25,7 +27,7 @@ export const sharesReplies = (document: Document): boolean =>
   );
 
 /** Pairs of a reply's tag, or `''` for none, and the latest spelling of its question. */
-export const wordingsKey = 'questionWordings';
+export const wordingsKey = 'questionWordings' satisfies StoredKey<'bookings'>;
 const itemsOf = (value: Value | undefined): readonly Value[] =>
   Array.isArray(value) ? (value as readonly Value[]) : [];
 const wordingsOf = ({ root }: Document): Map<string, string> =>
@@ -81,7 +83,8 @@ const replyEntryOf = (document: Document, requestId: string) =>
 /** A guest's reply is part of their stored answer instead, so that it is erased with them. */
 export function memberReplyOf(document: Document, requestId: string): SheetReply {
   const entry = replyEntryOf(document, requestId);
-  const text = lineOf(entry.get('reply'));
+  const stored = entry.get('reply');
+  const text = lineOf(itemsOf(decryptForWriters(document.context, stored) as Value)[1] ?? stored);
   // Version 1.4 wrote only the flag.
   const [question, isShared = entry.get('replyShared')] = itemsOf(entry.get('replyTo'));
   return { text, isShared: isShared === true, ...(typeof question === 'string' && { question }) };
@@ -94,7 +97,10 @@ export function setMemberReply(
 ): void {
   const entry = replyEntryOf(document, requestId);
   if (lineOf(text) === '' && !entry.has('reply')) return;
-  entry.set('reply', lineOf(text));
+  entry.set(
+    'reply',
+    isShared ? lineOf(text) : encryptForWriters(document.context, [requestId, lineOf(text)]),
+  );
   entry.set('replyTo', [question ?? null, isShared]);
 }
 
@@ -105,7 +111,7 @@ export interface SignUpClosing {
   readonly hadSeen: (requestId: string) => boolean;
 }
 
-export const closingKey = 'signUpClosed';
+export const closingKey = 'signUpClosed' satisfies StoredKey<'bookings'>;
 const tagOf = (requestId: string): string => requestId.slice(-6);
 
 /** The value of `closingKey` that closes sign-up. Null reopens it. */

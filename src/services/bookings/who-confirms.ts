@@ -2,19 +2,20 @@
  * The setting for who confirms a space's bookings, that is, which devices vote in its Raft group (VOTE11,
  * VOTE12). It is in the catalogue, the space's root document, so it can be changed offline.
  */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import { isId, type DeviceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 
 /** A device stands for its person. */
 export type ConfirmerChoice = DeviceId | 'majority';
 
-const choiceKey = 'confirmer';
+const choiceKey = 'confirmer' satisfies StoredKey<'catalogue'>;
 /** By device: the choice that it has last followed as the leader. Versions before 1.3 follow none. */
-const followedMap = 'confirmerFollowed';
+const followedMap = 'confirmerFollowed' satisfies StoredKey<'catalogue'>;
 /** Beside `majority`, since versions before 1.5 read any other value of `confirmer` as no choice. */
-const countKey = 'confirmerVoters';
+const countKey = 'confirmerVoters' satisfies StoredKey<'catalogue'>;
 /** By device: the count that it has last followed as the leader. Versions before 1.5 follow none. */
-const countFollowedMap = 'confirmerVotersFollowed';
+const countFollowedMap = 'confirmerVotersFollowed' satisfies StoredKey<'catalogue'>;
 
 export type VoterCount = 3 | 5;
 

@@ -5,10 +5,21 @@
  */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
+import { decryptForWriters, encryptForWriters } from '../../base/writers-box.ts';
+import type { Container } from '../../crdt/document/container.ts';
+import type { ClearableRegister } from '../../crdt/registers/clearable-register.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import { blankAnswer, nameKeyOf, parseAnswer, type GuestAnswer } from './answer.ts';
+import {
+  blankAnswer,
+  nameKeyOf,
+  parseAnswer,
+  requestKeyOf,
+  type GuestAnswer,
+  type GuestRequest,
+} from './answer.ts';
+import { hashOf } from './keys.ts';
 import { guestLimits } from './limits.ts';
 import type { SignedAnswer } from './encrypted-answer.ts';
 
@@ -29,6 +40,10 @@ export interface Guest extends GuestAnswer {
   /** Then its answer is empty. */
   readonly isRemoved: boolean;
 }
+
+/** Every writer derives the same id, and the Raft group decides an id once (GUEST5). */
+export const requestIdOf = ({ id }: Pick<Guest, 'id'>, request: GuestRequest): string =>
+  `${id}.${hashOf(requestKeyOf(request), 16)}`;
 
 const guestsOf = (document: Document) => document.map('guests');
 const keyOf = (revision: number, hash: string): string => `${String(revision).padStart(4, '0')}-${hash}`;
@@ -62,7 +77,7 @@ export function readGuest(document: Document, id: DeviceId): Guest | undefined {
       kept: [],
       isRemoved: true,
     };
-  return guestIn(id, versions.get(key));
+  return guestIn(id, versions.get(key), document);
 }
 
 /** The write of the answer that counts, which names the member's device that stored it. */
@@ -71,11 +86,15 @@ export function writeOf(document: Document, id: DeviceId): OpId | undefined {
   return versions.register(versions.keys().at(-1) ?? '').write;
 }
 
-/** Reads one stored revision. */
-export function guestIn(id: DeviceId, value: Value | undefined): Guest | undefined {
-  const [json, receivedMs, times, kept, carried, enteredBy] = Array.isArray(value)
-    ? (value as readonly Value[])
-    : [];
+const itemsOf = (value: unknown): readonly Value[] =>
+  Array.isArray(value) ? (value as readonly Value[]) : [];
+
+/** Reads one stored revision. Its private replies are empty without its `document`, and on a reader. */
+export function guestIn(id: DeviceId, value: Value | undefined, document?: Document): Guest | undefined {
+  const [shared, receivedMs, times, kept, sharedCarried, enteredBy, box] = itemsOf(value);
+  const [json = shared, carried = sharedCarried] = itemsOf(
+    document && decryptForWriters(document.context, box),
+  );
   const askedMs = Array.isArray(times) && times.every(time => typeof time === 'number') ? times : [];
   const answer = typeof json === 'string' ? parseAnswer(json) : undefined;
   return answer && typeof receivedMs === 'number'
@@ -126,32 +145,96 @@ export function hasRoom(document: Document, id?: DeviceId): boolean {
   );
 }
 
-export function storeAnswer(
-  document: Document,
-  { id, answer, hash }: SignedAnswer,
-  {
-    receivedMs,
-    askedMs = [],
-    kept = [],
-    carriedReplies = [],
-    enteredBy,
-  }: Omit<Guest, keyof GuestAnswer | 'id' | 'isRemoved'>,
-): void {
+type Receipt = Omit<Guest, keyof GuestAnswer | 'id' | 'isRemoved'>;
+
+const isPrivate = ({ text, isShared }: SheetReply): boolean => !isShared && text !== '';
+
+/** With `document`, private replies are in a box for its writers. Without it, they are left out. */
+function encodeGuest(id: DeviceId, answer: GuestAnswer, receipt: Receipt, document?: Document): Value[] {
+  const { receivedMs, askedMs = [], kept = [], carriedReplies = [], enteredBy } = receipt;
+  const encode = (shown: (reply: SheetReply) => SheetReply): [string, Value] => {
+    const replies = Object.entries(answer.questionReplies ?? {}).map(
+      ([since, reply]) => [since, shown(reply)] as const,
+    );
+    const json = JSON.stringify({
+      ...answer,
+      questionReplies: answer.questionReplies && Object.fromEntries(replies),
+    });
+    const carried = carriedReplies.map(([request, reply]) => [
+      request,
+      shown(reply).text,
+      reply.isShared,
+      reply.question ?? null,
+    ]);
+    return [json, carried];
+  };
+  const [json, carried] = encode(reply => (reply.isShared ? reply : { ...reply, text: '' }));
+  const value = [json, receivedMs, askedMs, kept, carried, enteredBy ?? null];
+  if (document === undefined || !repliesIn({ ...answer, carriedReplies }).some(isPrivate)) return value;
+  return [...value, encryptForWriters(document.context, [...encode(reply => reply), id])];
+}
+
+const repliesIn = ({
+  questionReplies = {},
+  carriedReplies = [],
+}: Pick<Guest, 'questionReplies' | 'carriedReplies'>) => [
+  ...Object.values(questionReplies),
+  ...carriedReplies.map(([, reply]) => reply),
+];
+
+const answerOf = ({
+  revision,
+  name,
+  replies,
+  requests,
+  questionReplies,
+  view,
+  atMs,
+}: Guest): GuestAnswer => ({
+  revision,
+  name,
+  replies,
+  requests,
+  questionReplies,
+  view,
+  atMs,
+});
+
+export function storeAnswer(document: Document, { id, answer, hash }: SignedAnswer, receipt: Receipt): void {
   guestsOf(document)
     .map(id)
-    .set(keyOf(answer.revision, hash), [
-      JSON.stringify(answer),
-      receivedMs,
-      askedMs,
-      kept,
-      carriedReplies.map(([requestId, { text, isShared, question }]) => [
-        requestId,
-        text,
-        isShared,
-        question ?? null,
-      ]),
-      enteredBy ?? null,
-    ]);
+    .set(keyOf(answer.revision, hash), encodeGuest(id, answer, receipt, document));
+}
+
+/** Stores a guest's answer without its replies to these requests. */
+export function dropReplies(document: Document, guest: Guest, requestIds: readonly string[]): void {
+  const dropped = guest.requests.filter(request => requestIds.includes(requestIdOf(guest, request)));
+  const replies = Object.entries(guest.questionReplies ?? {}).filter(
+    ([since]) => !dropped.some(request => String(request.since) === since),
+  );
+  const carriedReplies = guest.carriedReplies?.filter(([request]) => !requestIds.includes(request)) ?? [];
+  const rest = { ...guest, questionReplies: Object.fromEntries(replies), carriedReplies };
+  if (repliesIn(rest).length === repliesIn(guest).length) return;
+  const versions = guestsOf(document).map(guest.id);
+  versions.set(versions.keys().at(-1) ?? '', encodeGuest(guest.id, answerOf(rest), rest, document));
+}
+
+/**
+ * What readers get of a member's reply or of a guest's answer. Undefined unless it has a private reply that a version
+ * up to 2.0 has stored unencrypted.
+ */
+export function withoutPlainReplies(register: Container): Value | undefined {
+  const valueOf = (one: Container | undefined) => (one?.loadedLeaf as ClearableRegister | undefined)?.value;
+  const value = valueOf(register);
+  if (typeof value === 'string') {
+    const beside = (key: string) => valueOf(register.parent?.under(key)[0]);
+    const [, isShared = beside('replyShared')] = itemsOf(beside('replyTo'));
+    return value === '' || isShared === true ? undefined : '';
+  }
+  const guest = guestIn(register.parent?.id.key as DeviceId, value);
+  if (guest === undefined || !repliesIn(guest).some(isPrivate)) return undefined;
+  // The missing list of an old answer has a meaning.
+  return encodeGuest(guest.id, answerOf(guest), guest).with(3, guest.kept ?? null);
 }
 
 /** Stores a removal that outranks the guest's current revision, so that is never ingested again (GUEST10). */

@@ -4,6 +4,9 @@
  */
 import { nobleCrypto } from '../../base/crypto.ts';
 import { catalogueIdOf, type DocumentId } from '../../base/ids.ts';
+import type { DocumentKind } from '../../base/document-kinds.ts';
+import { bookFor } from '../../guests/members/on-behalf.ts';
+import { readBookings, type Decisions } from '../../services/bookings/booking-sheet.ts';
 import type { Program } from './programs.ts';
 
 type Word = () => string;
@@ -30,48 +33,94 @@ const catalogueOf = ({ space: { runtime } }: Program) =>
 const on = <Item>(item: Item | undefined, edit: (item: Item) => unknown): unknown =>
   item === undefined ? undefined : edit(item);
 
-const edits = {
-  type: ({ space: { page } }, _, word) => page.insert(page.length, `${word()} `),
-  cut: ({ space: { page } }, one) =>
-    on(one(markedIn(page.toString())), word => page.delete(page.toString().indexOf(word), word.length)),
-  undoText: ({ space }) => space.page.undo(),
-  addPage: ({ workspace }, _, word) => workspace.create('page', 'Page').text.set(`${word()}\n\n${word()}`),
-  editPage: (program, one, word) =>
-    on(one(pagesOf(program)), ({ text }) => text.insert(text.length, ` ${word()}`)),
-  deletePage: (program, one) => on(one(pagesOf(program).slice(1)), page => page.delete()),
-  restorePage: (program, one) =>
-    catalogueOf(program).transact(catalogue => {
-      const entries = catalogue.map('documents');
-      const trash = entries.keys().filter(id => entries.map(id).get('removed') === true);
-      on(one(trash), id => entries.map(id).set('removed', false));
-    }),
-  addCard: (program, _, word) => {
-    const board = first(program, 'board');
-    const column = board.toJSON().columns[0]?.id ?? '';
-    board.addComment(board.addCard(column, { title: word(), note: word(), tags: [word()] }), word());
+/** Enters a guest's request with a private reply, and returns its id. */
+export function enterReply(program: Program, slotId: string, text: string): string {
+  const { runtime } = program.space;
+  const documentId = first(program, 'bookings').id as DocumentId;
+  const values = runtime.documents.valuesOf(documentId);
+  const { document } = values;
+  const transact = (edit: () => unknown) => values.transact(() => void edit());
+  const target = {
+    kind: 'bookings',
+    documentId,
+    document,
+    transact,
+    decisions: noDecisions,
+    nowMs: runtime.platform.clock.wallMs(),
+  } as const;
+  const entry = { name: 'Guest', by: runtime.replica.deviceId, random: runtime.platform.randomBytes(20) };
+  const slot = readBookings(document, documentId).slots.find(({ key }) => key === slotId);
+  return (slot && bookFor(target, entry, slot, 0, { text, isShared: false })) ?? '';
+}
+const noDecisions: Decisions = { decisionOf: () => undefined, owners: () => new Map() };
+
+/** No reader may ever have a word that begins so. */
+export const privateMark = 'private reply';
+
+const editsByKind = {
+  page: {
+    type: ({ space: { page } }, _, word) => page.insert(page.length, `${word()} `),
+    cut: ({ space: { page } }, one) =>
+      on(one(markedIn(page.toString())), word => page.delete(page.toString().indexOf(word), word.length)),
+    undoText: ({ space }) => space.page.undo(),
+    addPage: ({ workspace }, _, word) => workspace.create('page', 'Page').text.set(`${word()}\n\n${word()}`),
+    editPage: (program, one, word) =>
+      on(one(pagesOf(program)), ({ text }) => text.insert(text.length, ` ${word()}`)),
+    deletePage: (program, one) => on(one(pagesOf(program).slice(1)), page => page.delete()),
+    restorePage: (program, one) =>
+      catalogueOf(program).transact(catalogue => {
+        const entries = catalogue.map('documents');
+        const trash = entries.keys().filter(id => entries.map(id).get('removed') === true);
+        on(one(trash), id => entries.map(id).set('removed', false));
+      }),
   },
-  editCard: (program, one, word) =>
-    on(one(cardsOf(program)), ({ id }) =>
-      first(program, 'board').updateCard(id, { title: word(), note: word() }),
-    ),
-  deleteCard: (program, one) => on(one(cardsOf(program)), ({ id }) => first(program, 'board').deleteCard(id)),
-  restoreCard: (program, one) =>
-    program.space.runtime.documents.valuesOf(first(program, 'board').id as DocumentId).transact(document => {
-      const name = document.keys().find(key => document.root.kinds(key).includes('tree')) ?? '';
-      const tree = document.tree(name);
-      const [parent] = tree.children();
-      on(one(tree.children('trash')), node => parent && tree.move(node, { parent, index: 0 }));
-    }),
-  addAnswer: (program, _, word) => first(program, 'poll').vote(first(program, 'poll').addAnswer(word())),
-  renameAnswer: (program, one, word) =>
-    on(one(first(program, 'poll').toJSON().answers), ({ id }) =>
-      first(program, 'poll').renameAnswer(id, word()),
-    ),
-  deleteAnswer: (program, one) =>
-    on(one(first(program, 'poll').toJSON().answers), ({ id }) => first(program, 'poll').deleteAnswer(id)),
-  addSlot: (program, _, word) => first(program, 'bookings').addSlot(word()),
-  deleteSlot: (program, one) =>
-    on(one(first(program, 'bookings').toJSON().slots), ({ id }) => first(program, 'bookings').deleteSlot(id)),
+  board: {
+    addCard: (program, _, word) => {
+      const board = first(program, 'board');
+      const column = board.toJSON().columns[0]?.id ?? '';
+      board.addComment(board.addCard(column, { title: word(), note: word(), tags: [word()] }), word());
+    },
+    editCard: (program, one, word) =>
+      on(one(cardsOf(program)), ({ id }) =>
+        first(program, 'board').updateCard(id, { title: word(), note: word() }),
+      ),
+    deleteCard: (program, one) =>
+      on(one(cardsOf(program)), ({ id }) => first(program, 'board').deleteCard(id)),
+    restoreCard: (program, one) =>
+      program.space.runtime.documents
+        .valuesOf(first(program, 'board').id as DocumentId)
+        .transact(document => {
+          const name = document.keys().find(key => document.root.kinds(key).includes('tree')) ?? '';
+          const tree = document.tree(name);
+          const [parent] = tree.children();
+          on(one(tree.children('trash')), node => parent && tree.move(node, { parent, index: 0 }));
+        }),
+  },
+  poll: {
+    addAnswer: (program, _, word) => first(program, 'poll').vote(first(program, 'poll').addAnswer(word())),
+    renameAnswer: (program, one, word) =>
+      on(one(first(program, 'poll').toJSON().answers), ({ id }) =>
+        first(program, 'poll').renameAnswer(id, word()),
+      ),
+    deleteAnswer: (program, one) =>
+      on(one(first(program, 'poll').toJSON().answers), ({ id }) => first(program, 'poll').deleteAnswer(id)),
+  },
+  bookings: {
+    addSlot: (program, _, word) => first(program, 'bookings').addSlot(word()),
+    deleteSlot: (program, one) =>
+      on(one(first(program, 'bookings').toJSON().slots), ({ id }) =>
+        first(program, 'bookings').deleteSlot(id),
+      ),
+    addReply: (program, one) =>
+      on(one(first(program, 'bookings').toJSON().slots), ({ id }) => enterReply(program, id, privateMark)),
+  },
+} satisfies Record<DocumentKind, Record<string, Edit>>;
+
+const edits = {
+  ...editsByKind.page,
+  ...editsByKind.board,
+  ...editsByKind.poll,
+  ...editsByKind.bookings,
   setKey: (program, _, word) =>
     data(program)
       .map('members')
@@ -106,6 +155,16 @@ const edits = {
     ),
   deleteKinds: (program, one) =>
     on(one(data(program).map('kinds').keys()), key => data(program).map('kinds').delete(key)),
+  addNode: (program, _, word) =>
+    data(program)
+      .tree('tree')
+      .create({ parent: 'root', index: 0 }, { [word()]: word(), [word()]: 1 }),
+  removeNode: (program, one) =>
+    on(one(data(program).tree('tree').children()), node => data(program).tree('tree').delete(node)),
+  removeNodeKey: (program, one) => {
+    const tree = data(program).tree('tree');
+    on(one(tree.children()), node => on(one([...tree.values(node).keys()]), key => tree.set(node, key)));
+  },
   addMembers: (program, _, word) => {
     data(program).list('list').push(word());
     data(program).set('set').add(word());
@@ -151,17 +210,10 @@ export function fillWorkspace(program: Program, word: Word): void {
 /** All that a screen or a program shows. */
 export function shownBy(program: Program): string {
   const { space, workspace } = program;
-  // A page's Markdown would include its competing versions, which only writers get.
   const documents = workspace
     .list()
-    .map(({ kind, id }) =>
-      kind === 'page'
-        ? workspace.open(kind, id).text.toString()
-        : kind === 'unknown'
-          ? ''
-          : workspace.open(kind, id).toMarkdown(),
-    );
+    .map(({ kind, id }) => (kind === 'unknown' ? '' : workspace.open(kind, id).toMarkdown()));
   const cards = workspace.list().some(({ kind }) => kind === 'board') ? cardsOf(program) : [];
   const comments = cards.map(({ comments: some }) => some.map(({ text }) => text));
-  return JSON.stringify([space.page.toString(), documents.map(markedIn), comments, data(program).toJSON()]);
+  return JSON.stringify([space.page.toString(), documents, comments, data(program).toJSON()]);
 }

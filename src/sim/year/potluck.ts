@@ -2,6 +2,7 @@
  * An act of a year: a potluck with two places. Guests and members wait for them and drop out, and an organiser
  * changes her mind about sharing replies (BOOK8, GUEST20, GUEST23).
  */
+import { requestIdOf } from '../../services/guest-links/records.ts';
 import { assert, assertNever } from '../../base/assert.ts';
 import type { DeviceId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
@@ -22,7 +23,7 @@ import {
   singleAttemptOf,
 } from '../../services/bookings/waiting-list.ts';
 import type { GuestClient } from '../../guests/client.ts';
-import { replyOf, requestIdOf } from '../../guests/members/guest-requests.ts';
+import { replyOf } from '../../guests/members/guest-requests.ts';
 import { itemOf } from '../../guests/members/items.ts';
 import { bookFor, cancelFor } from '../../guests/members/on-behalf.ts';
 import { stands } from '../../guests/person.ts';

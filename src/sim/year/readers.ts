@@ -11,7 +11,15 @@ import { documentSection } from '../../sync/batch.ts';
 import { must } from '../checker.ts';
 import { VirtualDevice } from './device.ts';
 import { diskOf, mailboxesNamed } from './erasures.ts';
-import { editKinds, editWith, fillWorkspace, markedIn, shownBy, type EditKind } from './marked-words.ts';
+import {
+  editKinds,
+  editWith,
+  fillWorkspace,
+  markedIn,
+  privateMark,
+  shownBy,
+  type EditKind,
+} from './marked-words.ts';
 import { openProgram, type Program } from './programs.ts';
 import { pick, storyOf, weighted, type Story } from './steps.ts';
 import { eventually } from './violation.ts';
@@ -51,8 +59,13 @@ interface Person {
   program: Program;
 }
 interface Reader extends Person {
-  /** The words that the admin's device knew as deleted when the link was made. */
-  readonly secrets: readonly string[];
+  /**
+   * The words that the admin's device knew as deleted when it handed out the link, without those that some writer has
+   * shown since. Those were restored, or kept by somebody who was offline.
+   */
+  readonly secrets: Set<string>;
+  /** All of them. */
+  readonly deleted: readonly string[];
 }
 
 class Committee {
@@ -61,10 +74,8 @@ class Committee {
   readonly #world: VirtualWorld;
   readonly #writers: Person[] = [];
   #readers: Reader[] = [];
-  /** Undefined until the present key's reading link is made. */
-  #secrets: readonly string[] | undefined;
-  /** Words that some writer has shown since then. Those were restored, or kept by somebody who was offline. */
-  readonly #shown = new Set<string>();
+  /** Those of each link. */
+  readonly #secrets: Set<string>[] = [];
   #words = 0;
 
   constructor(world: VirtualWorld) {
@@ -99,9 +110,11 @@ class Committee {
     await this.#check();
   }
 
+  #allow(word: string): void {
+    for (const secrets of this.#secrets) secrets.delete(word);
+  }
   #noteShown(): void {
-    for (const { program } of this.#writers)
-      for (const word of markedIn(shownBy(program))) this.#shown.add(word);
+    for (const { program } of this.#writers) for (const word of markedIn(shownBy(program))) this.#allow(word);
   }
 
   /** An edit above the floor names the keys on its path, also deleted ones (see the limits in the SPEC). */
@@ -110,7 +123,7 @@ class Committee {
     for (const { body } of replica.storedBeyond(replica.gate?.floor?.clock ?? replica.clock))
       for (const { kind, operations } of body.type === 'operations' ? body.sections : [])
         if (kind === documentSection)
-          for (const word of markedIn(new TextDecoder('latin1').decode(operations))) this.#shown.add(word);
+          for (const word of markedIn(new TextDecoder('latin1').decode(operations))) this.#allow(word);
   }
 
   async #step({ kind, edit, who, choice }: Step): Promise<void> {
@@ -174,7 +187,6 @@ class Committee {
     await eventually(this.#world, 30_000, () =>
       must(!locks.state.isMoving, 'an admin can make a new link', () => 'Ana is still moving'),
     );
-    this.#secrets = undefined;
   }
 
   /** The readers so far are checked, and one of them gets the new link. */
@@ -185,40 +197,38 @@ class Committee {
     this.#readers = [];
     await this.#rotate(erases);
     if (first === undefined) return;
-    const link = await this.#makeLink();
+    const { link } = await this.#makeLink();
     // It keeps what it has read.
-    const reader = { ...first, secrets: [] };
+    const reader = { ...first, secrets: new Set<string>() };
     await this.#reload(reader, link);
     this.#readers.push(reader);
     this.#count('renewedReaders');
   }
 
-  async #makeLink(): Promise<string> {
+  async #makeLink() {
     const { program, device } = this.#ana;
+    const shown = new Set(markedIn(shownBy(program)));
+    const stored = markedIn(await diskOf(device));
     const link = program.space.locks.link('read');
     assert(link !== undefined, 'one access list is in force');
-    if (this.#secrets !== undefined) return link;
-    const shown = new Set(markedIn(shownBy(program)));
-    this.#shown.clear();
+    const deleted = stored.filter(word => !shown.has(word));
+    const secrets = new Set(deleted);
+    this.#secrets.push(secrets);
     this.#noteShown();
-    await this.#world.sleep(0);
-    const stored = markedIn(await diskOf(device));
-    // The disk may have got a word after the link was made.
-    for (const word of markedIn(shownBy(program))) shown.add(word);
-    this.#secrets = stored.filter(word => !shown.has(word));
-    return link;
+    // Other devices and the mailbox give what is above the earlier floor until they have the new one.
+    await eventually(this.#world, 30_000, () =>
+      must(program.space.mailbox.status.isCurrent, 'a reading link closes the past', () => 'Ana is not done'),
+    );
+    return { link, secrets, deleted };
   }
 
   async #addReader(choice: number): Promise<void> {
     if (this.#readers.length >= 3) return;
-    const device = new VirtualDevice(
-      this.#world,
-      `Reader ${String(this.story.length)}`,
-      await this.#makeLink(),
-    );
+    const { link, ...words } = await this.#makeLink();
+    const device = new VirtualDevice(this.#world, `Reader ${String(this.story.length)}`, link);
     device.isLinking = choice % 3 > 0;
     const program = await openProgram(this.#world, device, { mailbox: choice % 3 < 2 });
-    this.#readers.push({ device, program, secrets: this.#secrets ?? [] });
+    this.#readers.push({ device, program, ...words });
   }
 
   async #check(): Promise<void> {
@@ -239,22 +249,27 @@ class Committee {
       }
     });
     this.#noteNamed();
-    for (const { device, secrets } of this.#readers) {
+    for (const { device, secrets, deleted } of this.#readers) {
       const { storage } = device.runtime.keys;
       const keys = [storage, ...(device.runtime.replica.gate?.olderKeys() ?? [])];
       const parts = mailboxesNamed(
         this.#world,
         keys.map(key => mailboxKeysOf(nobleCrypto, key).name),
       );
-      const found = new Set(markedIn((await diskOf(device)) + parts));
-      const leaked = secrets.filter(word => found.has(word) && !this.#shown.has(word));
+      const found = (await diskOf(device)) + parts;
+      must(
+        !found.includes(privateMark),
+        'private replies reach only writers',
+        () => `${device.name} has one`,
+      );
+      const leaked = markedIn(found).filter(word => secrets.has(word));
       must(
         leaked.length === 0,
         'a reading link opens nothing deleted',
         () => `${device.name} has ${String(leaked)}`,
       );
-      if (secrets.length > 0) this.#count('readerChecks');
-      if (secrets.some(word => found.has(word))) this.#count('restoredForReaders');
+      if (secrets.size > 0) this.#count('readerChecks');
+      if (markedIn(found).some(word => deleted.includes(word))) this.#count('restoredForReaders');
       if (device.runtime.replica.gate?.records.some(({ type }) => type === 'below'))
         this.#count('lateForReaders');
     }

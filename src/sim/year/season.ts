@@ -2,6 +2,7 @@
  * The seventh act of a year: a boat's sheet has more slots than guests are offered. Weeks pass and are added, a writer
  * with a wrong clock serves the link, and the organiser releases an absent member's tickets (GUEST17, GUEST22, BOOK4).
  */
+import { requestIdOf } from '../../services/guest-links/records.ts';
 import { assert, assertNever } from '../../base/assert.ts';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
@@ -13,7 +14,6 @@ import { releaseTickets } from '../../services/bookings/held-tickets.ts';
 import { keyOf } from '../../base/values.ts';
 import type { GuestClient } from '../../guests/client.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';
-import { requestIdOf } from '../../guests/members/guest-requests.ts';
 import type { SheetContent, Slot } from '../../services/guest-links/view.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { must } from '../checker.ts';

@@ -3,6 +3,7 @@
  * grants (LOCK25). A **grant** is an admin's signed statement that another key is an admin too; it lasts
  * until the next rotation.
  */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
 import { catalogueIdOf, type DocumentId, type SpaceId } from '../../base/ids.ts';
@@ -46,7 +47,7 @@ export interface AccessContext {
 /**
  * In the catalogue, by the holder's key: the ids of the access lists in force then, and the chain of grants.
  */
-const grantsMap = 'grants';
+const grantsMap = 'grants' satisfies StoredKey<'catalogue'>;
 
 type Chain = Required<Pick<AccessList, 'signer' | 'before' | 'grants'>>;
 

@@ -186,8 +186,9 @@ export interface Locks {
   subscribe(notify: () => void): () => void;
   /**
    * The whole link; the first call under an access list creates the editing link. Undefined if this device
-   * cannot give one: an editing link as a reader, a reading link in a space without an access list, any link
-   * while `isSeveral`.
+   * cannot give one: an editing link as a reader, a reading link in a space without an access list or while
+   * `showsHistory`, any link while `isSeveral`. Each call for a reading link closes the past: later readers get nothing
+   * that was deleted before it. So call it when you hand the link out, and not at each render.
    */
   link(kind: 'edit' | 'read'): string | undefined;
   /** The other devices that may write now. Reads the whole log. */

@@ -3,6 +3,7 @@
  * **lineage** is the earlier records which prove that the signer may write. The **cuts** say how much of each
  * removed device's logs it knew.
  */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import { catalogueIdOf, type DeviceId, type ReplicaId, type SpaceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { ReplicaDriver } from '../../replica/replica-driver.ts';
@@ -15,9 +16,9 @@ import { decodeRecord, type AccessRecord } from '../../sync/access/records.ts';
  * By batch id: the access lists of earlier chains, and the records by which devices joined under the last of
  * them.
  */
-const lineageMap = 'lineage';
+const lineageMap = 'lineage' satisfies StoredKey<'catalogue'>;
 /** By removed device: each of its logs, with the length that the signer knew. */
-export const cutsMap = 'removedAt';
+export const cutsMap = 'removedAt' satisfies StoredKey<'catalogue'>;
 
 /**
  * An absent member ignores an offer (a new chain that needs its consent) unless it can verify that its signer

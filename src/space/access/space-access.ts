@@ -79,8 +79,8 @@ export interface AccessHost {
   /** The jobs of the driver's current replica. */
   readonly jobs: () => Jobs;
   readonly enterOldRoom: EnterOldRoom;
-  /** Called once the device has a new key, its links have ended and every edit is stored. */
-  readonly reopen: () => void;
+  /** Called once the device has a new key, its links have ended and every edit is stored. `isSameKey`: only a reader's floor is new. */
+  readonly reopen: (isSameKey: boolean) => void;
   /** Fetches what waits in the space's mailbox. */
   readonly catchUp?: () => Promise<unknown> | undefined;
   readonly readingLinkMade?: () => void;
@@ -232,14 +232,21 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
       this.state.role === 'writer' ? this.#ownSeed() : bytesIn(key.seed ?? this.#keyring.ownSeed ?? '');
     const seed = kind === 'edit' ? seedOf() : undefined;
     const secret = kind === 'edit' ? bytesIn(key.secret) : readingSecretOf(nobleCrypto, bytesIn(key.secret));
-    if (kind === 'read' && gate.hidesPast && !gate.isReader && !gate.floor && !this.givesReadingLink) {
-      this.#change(keyring => ({ ...keyring, givesReadingLink: true }));
+    if (kind === 'read' && !gate.isReader) {
+      // Under an access list of a version up to 1.5, it would open the whole history.
+      if (!gate.hidesPast) return undefined;
+      if (!this.givesReadingLink) this.#change(keyring => ({ ...keyring, givesReadingLink: true }));
       this.#host.readingLinkMade?.();
     }
     return linkOf(encodeLinkFragment(secret, { spaceId: held.spaceId, seed, generation: gate.generation }));
   }
   get givesReadingLink(): boolean {
     return this.#keyring.givesReadingLink === true;
+  }
+  /** No reading link that was given out here opens deleted content any more. */
+  pastClosed(): void {
+    this.#change(({ givesReadingLink: _, ...keyring }) => keyring);
+    this.#notify();
   }
   #hasEditLink(): boolean {
     const { gate } = this.#host.driver.replica;
@@ -568,7 +575,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     void this.#host.jobs().attempt('moving to a new floor', async () => {
       // Deferred until after the replica's current step.
       await Promise.resolve();
-      if (!this.#isMoving) await this.#leave(withFloor);
+      if (!this.#isMoving) await this.#leave(withFloor, true);
     });
   }
   #startFollowing(transition: AccessTransition): void {
@@ -613,7 +620,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
   }
 
   /** From here on nothing is sent under the old key. What was typed is stored under it first (LOCK10). */
-  async #leave(change?: (keyring: Keyring | undefined) => Keyring): Promise<void> {
+  async #leave(change?: (keyring: Keyring | undefined) => Keyring, isSameKey = false): Promise<void> {
     const { driver, reopen } = this.#host;
     const { disk, network } = this.#host.platform;
     const { replica } = driver;
@@ -626,7 +633,7 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
     if (change)
       await this.#host.jobs().retry('storing a new key', () => disk.updateKeyring(change), storeKeyAgainMs);
     await until(driver, () => replica.status().keeping.type === 'kept');
-    if (this.#isOpen()) reopen();
+    if (this.#isOpen()) reopen(isSameKey);
   }
 
   #pause(ms: number): Promise<void> {

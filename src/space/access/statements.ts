@@ -3,6 +3,7 @@
  * writer can overwrite a map's entry, and erasing history drops a batch's signature. So a statement has its
  * own signature, and is stored in a grow-only set.
  */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import { fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { isWeakKey } from '../../base/weak-keys.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -14,7 +15,7 @@ import type { Admins } from './admins.ts';
 import type { StatementBody } from './statement-bodies.ts';
 
 const prefix = 'S1';
-const statementsSet = 'accessStatements';
+const statementsSet = 'accessStatements' satisfies StoredKey<'catalogue'>;
 
 export type Signer = Pick<Device, 'deviceKey' | 'sign'>;
 

@@ -1,12 +1,15 @@
 /**
  * Overwrites deleted content inside stored Yjs updates (format v1; `../yjs/update-log.ts`). Yjs could drop it
  * by merging them, but the app and the always-on copy rewrite their logs for an erasure too, and neither has
- * Yjs. Every length stays, so the updates keep their structure and their positions in the lists.
+ * Yjs. Content keeps its length, so the updates keep their structure and their positions in the lists. The deleted
+ * keys of remaining maps become hashes (`../yjs/erased-keys.ts`).
  */
 import { concatBytes, toHex, utf8 } from '../../base/bytes.ts';
-import { decode, type Reader } from '../../base/codec.ts';
+import { decode, Writer, type Reader } from '../../base/codec.ts';
 import { opKey } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
+import type { Value } from '../../crdt/value.ts';
+import { erasedKeyOf, updatesMap } from '../yjs/names.ts';
 import { hiddenStructs, rangeAt, type ItemId, type Struct } from './yjs-structs.ts';
 
 type IsDeleted = (id: ItemId) => boolean;
@@ -18,6 +21,7 @@ export type Subdocuments = readonly { readonly guid: string; readonly isRemoved:
 const collected = 0;
 const skipped = 10;
 const space = 0x20;
+const keyDecoder = new TextDecoder('utf-8', { ignoreBOM: true });
 const anyDepthMax = 1000;
 /** A character for each length in UTF-8. */
 const blanks = ['', ' ', '\u00a0', '\u2002', '\u{e0020}'].map(utf8);
@@ -30,32 +34,76 @@ export function readYjs(document: Document) {
   });
   const structs = updates.flatMap(update => update.structs);
   const deletions = updates.flatMap(update => update.deletions);
-  const isDeleted = testOf([...deletions, ...hiddenStructs(structs, testOf(deletions))]);
+  const { hidden, placeOf } = hiddenStructs(structs, testOf(deletions));
+  const isDeleted = testOf([...deletions, ...hidden]);
   const subdocuments: Subdocuments = updates
     .flatMap(({ guids }) => guids)
     .map(([guid, id]) => ({ guid, isRemoved: isDeleted(id) }));
-  return { updates, structs, isDeleted, subdocuments };
+  const lastIds = structs.map(({ client, end }): ItemId => [client, end - 1]);
+  /** The hashes of the keys that some map has. */
+  const liveKeys = new Set(lastIds.flatMap(id => (isDeleted(id) ? [] : (placeOf(id)?.key ?? []))));
+  return { updates, structs, isDeleted, subdocuments, liveKeys, placeOf };
 }
 
 /** The entries of the document's update lists, by their ids. */
-export function blankYjs(document: Document): Map<string, Uint8Array> {
-  const { updates, isDeleted } = readYjs(document);
-  const blanked = new Map<string, Uint8Array>();
-  for (const { bytes, parts } of updates) {
-    decode(bytes, reader => new UpdateReader(bytes, reader, isDeleted).read());
-    let at = 0;
-    for (const { key, head, body } of parts)
-      blanked.set(key, concatBytes(head, bytes.subarray(at, (at += body.length))));
+export const yjsEntriesOf = (document: Document): (readonly [string, Value])[] =>
+  [...updatesIn(document)].flatMap(({ parts, names }) => [
+    ...names,
+    ...parts.map(({ key, head, body }) => [key, concatBytes(head, body)] as const),
+  ]);
+
+/** The same, blanked. */
+export function blankYjs(document: Document): Map<string, Value> {
+  const { updates, isDeleted, liveKeys, placeOf } = readYjs(document);
+  const blanked = new Map<string, Value>();
+  for (const { bytes, parts, names, structs } of updates) {
+    const read = decode(bytes, reader => new UpdateReader(bytes, reader, isDeleted).read());
+    const dead = (read.ok ? read.value.keys : []).filter(({ hash }) => !liveKeys.has(hash));
+    // A part takes the keys that begin in it.
+    let [from, end, next] = [0, 0, 0];
+    for (const { key, head, body } of parts) {
+      const writer = new Writer().bytes(head);
+      end += body.length;
+      for (let field = dead[next]; field !== undefined && field.from < end; field = dead[++next]) {
+        writer.bytes(bytes.subarray(from, field.from)).varString(field.hash);
+        from = field.to;
+      }
+      blanked.set(key, writer.bytes(bytes.subarray(from, (from = Math.max(from, end)))).finish());
+    }
+    const isHeldBack = structs.some(({ client, clock }) => placeOf([client, clock]) === undefined);
+    for (const [id, keys] of isHeldBack ? [] : names)
+      blanked.set(
+        id,
+        keys.filter(key => liveKeys.has(erasedKeyOf(key))),
+      );
   }
   return blanked;
 }
 
+/** The keys that `merged` has again and holds as hashes. Updates up to version 2.0 do not name the keys that they overwrite. */
+export function unnamedYjsKeys(before: Document, merged: Document): string[] {
+  const { updates, liveKeys } = readYjs(merged);
+  const hashed = new Set(
+    updates.flatMap(({ keys }) => keys.map(({ name }) => name)).filter(name => liveKeys.has(name)),
+  );
+  for (const { names } of updates)
+    for (const key of [...names.values()].flat()) hashed.delete(erasedKeyOf(key));
+  const known = hashed.size === 0 ? [] : readYjs(before).updates.flatMap(({ keys }) => keys);
+  return [...new Set(known.flatMap(({ name, hash }) => (name !== hash && hashed.has(hash) ? name : [])))];
+}
+
 function* updatesIn(document: Document) {
-  const lists = document.map('updates');
+  const lists = document.map(updatesMap);
   for (const writer of lists.keys().filter(key => /^[\w-]{12}$/.test(key))) {
     const list = lists.list(writer);
     const parts: { key: string; head: Uint8Array; body: Uint8Array }[] = [];
+    let names = new Map<string, string[]>();
     for (const [at, entry] of list.toArray().entries()) {
+      if (Array.isArray(entry))
+        names.set(
+          opKey(list.idAt(at)),
+          entry.filter(key => typeof key === 'string'),
+        );
       if (!(entry instanceof Uint8Array)) continue;
       const headBytes = 1 + entry.findIndex(byte => byte < 0x80);
       parts.push({
@@ -64,8 +112,12 @@ function* updatesIn(document: Document) {
         body: entry.subarray(headBytes),
       });
       const isLast = (entry[0] ?? 0) % 2 === 0;
-      if (isLast) yield { bytes: concatBytes(...parts.map(({ body }) => body)), parts: parts.splice(0) };
+      if (!isLast) continue;
+      yield { bytes: concatBytes(...parts.map(({ body }) => body)), parts: parts.splice(0), names };
+      names = new Map();
     }
+    // Names that a move has added belong to no update. This is an empty one.
+    if (names.size > 0) yield { bytes: new Uint8Array(2), parts: [], names };
   }
 }
 
@@ -87,6 +139,8 @@ class UpdateReader {
   readonly #isDeleted: IsDeleted;
   readonly #structs: Struct[] = [];
   readonly #guids: (readonly [guid: string, id: ItemId])[] = [];
+  /** Where the keys of remaining maps lie, with their lengths. */
+  readonly #keys: { name: string; hash: string; from: number; to: number }[] = [];
   #client = 0;
   #clock = 0;
 
@@ -111,7 +165,7 @@ class UpdateReader {
         deletions.push({ client, clock, end: clock + reader.varUint() });
       });
     });
-    return { structs: this.#structs, guids: this.#guids, deletions };
+    return { structs: this.#structs, guids: this.#guids, keys: this.#keys, deletions };
   }
 
   #repeat(read: () => unknown, count = this.#reader.varUint(this.#reader.left)): void {
@@ -149,11 +203,13 @@ class UpdateReader {
     if (left ?? right) return { left, right };
     const parent = this.#reader.varUint() === 1 ? toHex(this.#field()) : this.#id();
     if ((info & 0x20) === 0) return { parent };
+    const from = this.#reader.at;
     const field = this.#field();
-    const key = toHex(field);
-    // Only a key's first entry names it. While its map exists, a later `set` takes the key from there.
-    this.#fill(field, typeof parent === 'object' && this.#isDeleted(parent));
-    return { parent, key };
+    const name = keyDecoder.decode(field);
+    const hash = erasedKeyOf(name);
+    if (typeof parent === 'object' && this.#isDeleted(parent)) field.fill(space);
+    else this.#keys.push({ name, hash, from, to: this.#reader.at });
+    return { parent, key: hash };
   }
 
   #content(content: number): void {

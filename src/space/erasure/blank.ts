@@ -2,6 +2,14 @@
  * Blanks the deleted content of operations, and leaves their ids and positions (ERASE4). So whatever refers
  * to them still applies: a comment's anchor, a vote, or an edit by somebody who was offline.
  */
+import {
+  describeNodeKey,
+  isBelow,
+  pathsOf,
+  type DescribedKind,
+  type DescribedPath,
+  type Source,
+} from '../../base/stored-keys.ts';
 import { compareOpIds, opKey, type OpId } from '../../crdt/context.ts';
 import type { ClearableCounterOp } from '../../crdt/counters/clearable-counter.ts';
 import { Tally } from '../../crdt/counters/tally.ts';
@@ -23,18 +31,21 @@ import { Text } from '../../crdt/text/text.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
-import { counterpartOf, erasedNameOf } from '../../replica/documents/erased-names.ts';
-import { cellOf } from '../values/cells.ts';
-import { remainingValue } from '../values/slots.ts';
+import { counterpartOf, erasedNameOf, isErasedName } from '../../replica/documents/erased-names.ts';
+import { cellOf, isNoDeletion } from '../values/cells.ts';
+import { isReplaced, keyOf, remainingValue } from '../values/slots.ts';
 import { blankYjs } from './blank-yjs.ts';
 import { hashOf } from '../../replica/documents/note-id.ts';
 import { isSame, isShown, shownMarksOf } from './contents.ts';
 import { editsOf } from './offer.ts';
 import { documentChange, textChange, type Change } from './operations.ts';
-import { noteHashesOf } from './tidy.ts';
+import { isCurrentFactOf } from './described.ts';
 
 /** A surrogate pair stays one, so that the same operations are valid around it. */
 const blankCharacter = (character: string): string => (character.length === 1 ? ' ' : '\u{e0020}');
+
+const isValue = ({ value }: MVSetOp): boolean =>
+  value !== null && isNoDeletion((value as readonly Value[])[3] as string | undefined);
 
 /** Every amount becomes 1. A clear names the sums of those, or it would swallow later counts. */
 function counterOp(tally: Tally, op: ClearableCounterOp): ClearableCounterOp {
@@ -51,9 +62,6 @@ function counterOp(tally: Tally, op: ClearableCounterOp): ClearableCounterOp {
   return { ...op, seen };
 }
 
-/** `listed`: an entry of the catalogue. `space`: the catalogue itself, the first page or the list of files. */
-export type Owner = 'listed' | 'space' | 'program';
-
 /**
  * Blanks the operations of one document id, which names a text and a document. Both have applied every
  * change.
@@ -61,8 +69,17 @@ export type Owner = 'listed' | 'space' | 'program';
 export class Blanker {
   readonly #text: Text;
   readonly #document: Document;
-  readonly #yjs: ReadonlyMap<string, Uint8Array>;
-  readonly #noteHashes: ReadonlySet<Value> | undefined;
+  readonly #yjs: ReadonlyMap<string, Value>;
+  readonly #isCurrentFact: (fact: Value) => boolean;
+  readonly #copies: readonly DescribedPath[];
+  /**
+   * Only a base blanks what is hidden and could show again: the trash, lost writes, replaced values. Two other devices
+   * may carry one operation, and would then have to agree on that.
+   */
+  readonly #isBase: boolean;
+  /** The registers into which something other than a deletion was written. */
+  readonly #written = new Set<Container | undefined>();
+  readonly #gone = new Map<Container, boolean>();
   /** The keys of the app's own documents are ids, and an absent device's edit may bring one back. */
   readonly #erasesKeys: boolean;
   readonly #marks = new Map<Text, Set<string>>();
@@ -77,13 +94,19 @@ export class Blanker {
     document: Document,
     known: readonly Change[],
     lacking: readonly Change[],
-    owner: Owner,
+    kind: DescribedKind | undefined,
+    isBase: boolean,
   ) {
     this.#text = text;
     this.#document = document;
     this.#yjs = blankYjs(document);
-    this.#erasesKeys = owner === 'program';
-    this.#noteHashes = owner === 'listed' ? noteHashesOf(document) : undefined;
+    this.#erasesKeys = kind === undefined;
+    this.#isBase = isBase;
+    this.#copies = pathsOf(kind).filter(({ role }) => role === 'copy');
+    this.#isCurrentFact = isCurrentFactOf(document, !isBase);
+    for (const { container, ops } of isBase ? [] : editsOf([...known, ...lacking]))
+      if (container.kind === registerKind.code && (ops as readonly MVSetOp[]).some(isValue))
+        this.#written.add(this.#find(container));
     for (const { container, ops } of editsOf(known))
       this.#tallyOf(container)?.apply(
         (ops as readonly ClearableCounterOp[]).filter(op => op.type !== 'clear'),
@@ -132,16 +155,35 @@ export class Blanker {
   }
 
   #erased(id: ContainerId): ContainerId {
-    const { parent, key, kind } = this.#find(id)?.id ?? id;
-    return parent === undefined ? id : { parent: this.#erased(parent), key: this.#keyIn(parent, key), kind };
+    const container = this.#find(id);
+    const { parent, key, kind } = container?.id ?? id;
+    if (parent === undefined) return id;
+    const name = this.#isGone(container) ? erasedNameOf(key) : this.#keyIn(parent, key);
+    return { parent: this.#erased(parent), key: name, kind };
   }
   #keyIn(map: ContainerId, key: string): string {
-    const stays =
-      !this.#erasesKeys ||
-      this.#find(map)
-        ?.under(key)
-        .some(({ present }) => present) === true;
+    const values = this.#find(map)?.under(key) ?? [];
+    const stays = this.#erasesKeys
+      ? values.some(one => one.present && !this.#isGone(one))
+      : !this.#isCopy(map, 'heading');
     return stays ? key : erasedNameOf(key);
+  }
+  #isCopy(id: ContainerId, source: Source): boolean {
+    return this.#copies.some(one => 'of' in one && one.of === source && isBelow(pathOf(id), one.path));
+  }
+
+  /** Whether a program has replaced or deleted it. Other devices follow the base, for their late edits of its keys. */
+  #isGone(container: Container | undefined): boolean {
+    if (!this.#erasesKeys || container?.parent === undefined) return false;
+    const { id, parent } = container;
+    const isHashed = (key = id.key): boolean => parent.under(erasedNameOf(key)).some(one => one.edited);
+    const isAgreed = (): boolean =>
+      this.#isBase || ([id.key, keyOf(id.key)].some(isHashed) && !this.#written.has(container));
+    const isGone =
+      this.#gone.get(container) ??
+      (isErasedName(id.key) || this.#isGone(parent) || (isReplaced(container) && isAgreed()));
+    this.#gone.set(container, isGone);
+    return isGone;
   }
   #leafOf(id: ContainerId): unknown {
     return this.#find(id)?.leaf(this.#document.context);
@@ -151,79 +193,96 @@ export class Blanker {
   #tallyOf(id: ContainerId): Tally | undefined {
     const isCounter = id.kind === counterKind.code || id.kind === gCounterKind.code;
     const counter = isCounter && this.#erasesKeys ? this.#find(id) : undefined;
-    if (counter?.present !== false) return undefined;
+    if (counter === undefined || (counter.present && !this.#isGone(counter))) return undefined;
     if (!this.#tallies.has(counter)) this.#tallies.set(counter, new Tally());
     return this.#tallies.get(counter);
   }
 
-  /** A stored object loses the fields that were overwritten one by one. */
-  #registerOp(id: ContainerId, op: MVSetOp): MVSetOp {
-    const register = this.#find(id);
-    const cell = id.kind === registerKind.code ? cellOf(register) : undefined;
-    const held = op.value as readonly Value[] | null;
-    if (register === undefined || cell === undefined || held === null || !isSame(held[2], cell.value))
-      return op;
-    return { ...op, value: held.with(2, remainingValue(register) ?? null) };
+  /** A stored object loses the fields that were overwritten one by one, and a write that has lost its value. */
+  #registerOp(register: Container, op: MVSetOp): MVSetOp {
+    const cell = register.id.kind === registerKind.code ? cellOf(register) : undefined;
+    if (cell === undefined || !isValue(op)) return op;
+    const held = op.value as readonly Value[];
+    if (isSame(held[2], cell.value)) return { ...op, value: held.with(2, remainingValue(register) ?? null) };
+    return this.#isBase || this.#isCopy(register.id, 'guest-name') ? { ...op, value: null } : op;
+  }
+
+  #treeOp(tree: Tree, op: TreeOp, isGone: boolean): TreeOp {
+    if (op.type !== 'set') return op;
+    const { value, ...removal } = op;
+    const outlivesNode = !this.#erasesKeys && describeNodeKey(op.key).outlivesNode === true;
+    const isKnown = !isGone && tree.parentOf(op.node) !== undefined;
+    const isErased = !isKnown || (this.#isBase && !outlivesNode && tree.isDeleted(op.node));
+    const shown = isErased ? undefined : tree.get(op.node, op.key);
+    if (shown === undefined && this.#erasesKeys && (this.#isBase || isGone))
+      return { ...removal, key: erasedNameOf(op.key) };
+    return isSame(shown, value) ? op : removal;
   }
 
   #ops({ container, ops }: EditEntry): EditEntry['ops'] {
-    const leaf = this.#leafOf(container);
+    const found = this.#find(container);
+    const leaf = found?.leaf(this.#document.context);
+    const isGone = this.#isGone(found);
     if (container.kind === mapCode)
-      return (ops as readonly MapOp[]).map(op => ({ ...op, key: this.#keyIn(container, op.key) }));
+      return (ops as readonly MapOp[]).map(op => ({
+        ...op,
+        key:
+          op.type === 'touch'
+            ? this.#erased({ parent: container, key: op.key, kind: op.kind }).key
+            : this.#keyIn(container, op.key),
+      }));
     if (leaf instanceof TwoPhaseSet)
       return (ops as readonly TwoPhaseSetOp[]).map(op =>
-        leaf.has(op.value) ? op : { ...op, value: erasedNameOf(op.value) },
+        !isGone && leaf.has(op.value) ? op : { ...op, value: erasedNameOf(op.value) },
       );
     const tally = this.#tallyOf(container);
     if (tally !== undefined) return (ops as readonly ClearableCounterOp[]).map(op => counterOp(tally, op));
     // Deleting its key cannot empty it.
-    if (leaf instanceof GSet && this.#erasesKeys && this.#find(container)?.present === false)
+    if (leaf instanceof GSet && (isGone || (this.#erasesKeys && found?.present === false)))
       return (ops as readonly GSetOp[]).map(op => ({ ...op, value: null }));
-    if (leaf instanceof Text) return (ops as readonly TextOp[]).map(op => this.#textOp(leaf, op));
-    if (leaf instanceof List) return (ops as readonly ListOp[]).map(op => this.#listOp(leaf, op));
-    if (leaf instanceof ORSet) return (ops as readonly ORSetOp[]).map(op => this.#setOp(leaf, op));
-    if (leaf instanceof Tree)
-      return (ops as readonly TreeOp[]).map(op =>
-        op.type !== 'set' ||
-        op.value === undefined ||
-        (leaf.parentOf(op.node) !== undefined && isSame(leaf.get(op.node, op.key), op.value))
-          ? op
-          : { ...op, value: null },
-      );
-    if (leaf instanceof ClearableRegister || leaf instanceof ClearableMVRegister)
-      return (ops as readonly MVSetOp[]).map(op =>
-        leaf.register.siblings.siblingOf(op.id.replicaId)?.dot.counter === op.id.counter
-          ? this.#registerOp(container, op)
-          : { ...op, value: null },
-      );
-    // A hash of each earlier state of a note would give its text away, a few keystrokes at a time.
-    if (leaf instanceof GSet && container.parent?.key === 'notes')
+    if (leaf instanceof GSet && this.#isCopy(container, 'note'))
       return (ops as readonly GSetOp[]).map(op =>
-        typeof op.value === 'string' &&
-        /^[0-9a-f]{16}$/.test(op.value) &&
-        this.#noteHashes?.has(op.value) === false
-          ? { ...op, value: hashOf('') }
-          : op,
+        this.#isCurrentFact(op.value) ? op : { ...op, value: hashOf('') },
+      );
+    if (leaf instanceof Text)
+      return (ops as readonly TextOp[]).map(op => this.#textOp(isGone ? undefined : leaf, op));
+    if (leaf instanceof List)
+      return (ops as readonly ListOp[]).map(op => this.#listOp(isGone ? undefined : leaf, op));
+    if (leaf instanceof ORSet)
+      return (ops as readonly ORSetOp[]).map(op => this.#setOp(isGone ? undefined : leaf, op));
+    if (leaf instanceof Tree) return (ops as readonly TreeOp[]).map(op => this.#treeOp(leaf, op, isGone));
+    if (found !== undefined && (leaf instanceof ClearableRegister || leaf instanceof ClearableMVRegister))
+      return (ops as readonly MVSetOp[]).map(op =>
+        leaf.register.siblings.siblingOf(op.id.replicaId)?.dot.counter === op.id.counter &&
+        !(isGone && isValue(op))
+          ? this.#registerOp(found, op)
+          : { ...op, value: null },
       );
     return ops;
   }
 
-  #textOp(text: Text, op: TextOp): TextOp {
+  /** Here and below, the value is undefined if nothing of it shows. */
+  #textOp(text: Text | undefined, op: TextOp): TextOp {
     if (op.type === 'insert') {
       const { replicaId, counter } = op.id;
       const blank = (character: string, at: number): string =>
-        isShown(text, { replicaId, counter: counter + at }) === true ? character : blankCharacter(character);
+        text && isShown(text, { replicaId, counter: counter + at }) === true
+          ? character
+          : blankCharacter(character);
       return { ...op, text: op.text.replace(/./gsu, blank) };
     }
     if (op.type !== 'mark' || typeof op.value === 'boolean') return op;
+    if (text === undefined) return { ...op, value: null };
     const shown = this.#marks.get(text) ?? shownMarksOf(text);
     this.#marks.set(text, shown);
     return shown.has(valueKey([op.name, op.value])) ? op : { ...op, value: null };
   }
 
-  #listOp(list: List, op: ListOp): ListOp {
+  #listOp(list: List | undefined, op: ListOp): ListOp {
     const blank = (id: OpId, value: Value): Value =>
-      isSame(list.get(list.indexOf(id) ?? list.length), value) ? (this.#yjs.get(opKey(id)) ?? value) : null;
+      list && isSame(list.get(list.indexOf(id) ?? list.length), value)
+        ? (this.#yjs.get(opKey(id)) ?? value)
+        : null;
     if (op.type === 'set') return { ...op, value: blank(op.element, op.value) };
     if (op.type !== 'insert') return op;
     return {
@@ -233,8 +292,8 @@ export class Blanker {
   }
 
   /** Blanks are all different, so none replaces another. A removal names what its additions had replaced. */
-  #setOp(set: ORSet, op: ORSetOp): ORSetOp {
-    if (op.type === 'add') return set.has(op.value) ? op : { ...op, value: `\0${String(op.id.counter)}` };
+  #setOp(set: ORSet | undefined, op: ORSetOp): ORSetOp {
+    if (op.type === 'add') return set?.has(op.value) ? op : { ...op, value: `\0${String(op.id.counter)}` };
     const dots = new Map(op.dots.map(dot => [opKey(dot), dot]));
     // The loop also visits what it adds.
     for (const key of dots.keys()) {

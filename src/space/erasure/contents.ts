@@ -1,10 +1,10 @@
 /** Reads the current contents of documents, to check that an erasure preserves them. */
+import { keys } from '../../base/stored-keys.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
-import { pathOf } from '../../crdt/document/messages.ts';
 import { List } from '../../crdt/list/list.ts';
 import { ClearableMVRegister, ClearableRegister } from '../../crdt/registers/clearable-register.ts';
 import { ORSet } from '../../crdt/sets/or-set.ts';
@@ -13,7 +13,8 @@ import { Tree } from '../../crdt/tree/tree.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import { isErasedName } from '../../replica/documents/erased-names.ts';
-import { remainingValue } from '../values/slots.ts';
+import { updatesMap } from '../yjs/names.ts';
+import { isReplaced, remainingValue } from '../values/slots.ts';
 
 export const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && valueKey(a) === valueKey(b));
@@ -38,22 +39,30 @@ export const treesOf = (document: Document): [name: string, tree: DocumentTree][
 function shownBy(leaf: unknown, container?: Container): unknown {
   if (leaf instanceof Text)
     return leaf.spans().map(({ from, to, marks }) => [leaf.slice(from, to), ...marks]);
-  if (leaf instanceof List) return leaf.toArray();
+  if (leaf instanceof List)
+    return container?.parent?.id.key === updatesMap && /^[\w-]{12}$/.test(container.id.key)
+      ? leaf.length
+      : leaf.toArray();
   if (leaf instanceof ORSet || leaf instanceof ClearableMVRegister) return leaf.values();
   if (leaf instanceof Tree) return [...leaf.walk('root')].map(({ id, depth }) => [depth, ...leaf.values(id)]);
   return leaf instanceof ClearableRegister && container !== undefined ? remainingValue(container) : undefined;
 }
 
-/** The values that blanking could damage, as JSON. Bytes count by their length, since Yjs updates do change. */
+/** Leaves out what a program has replaced, what lies under an erased name, and maps whose keys an erasure replaces. */
+function* shownIn(document: Document, map: Container): Iterable<unknown> {
+  for (const child of map.sortedChildren()) {
+    const { key } = child.id;
+    if (!child.present || isErasedName(key) || key === keys['former-slugs'] || isReplaced(child)) continue;
+    if (child.kind === undefined) yield* shownIn(document, child);
+    else yield shownBy(child.leaf(document.context), child);
+  }
+}
+
+/** The values that blanking could damage, as JSON. Bytes, and Yjs updates, count by their length or number. */
 export function contentsOf(documents: Pick<Documents, 'document' | 'text'>, id: DocumentId): string {
-  const { containers, context } = documents.document(id);
-  // What an absent device has written under an erased name does not show.
-  const leaves = [...containers.presentLeaves()]
-    .filter(({ container }) => !pathOf(container.id).some(isErasedName))
-    .map(({ container }) => shownBy(container.leaf(context), container));
-  return JSON.stringify([shownBy(documents.text(id)), ...leaves], (_, value: unknown) =>
-    value instanceof Uint8Array ? value.length : value,
-  );
+  const document = documents.document(id);
+  const shown = [shownBy(documents.text(id)), ...shownIn(document, document.containers)];
+  return JSON.stringify(shown, (_, value: unknown) => (value instanceof Uint8Array ? value.length : value));
 }
 
 export const idsIn = (documents: Pick<Documents, 'textIds' | 'documentIds'>): DocumentId[] => [

@@ -4,15 +4,8 @@
  * carrier of the device that signed the erasure. It does no I/O.
  */
 import { equalBytes } from '../../base/bytes.ts';
-import {
-  catalogueIdOf,
-  deviceIdOf,
-  firstPageIdOf,
-  type DocumentId,
-  type ReplicaId,
-  type SpaceId,
-} from '../../base/ids.ts';
-import { compareHybridTime, HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
+import { deviceIdOf, type DocumentId, type ReplicaId, type SpaceId } from '../../base/ids.ts';
+import { compareHybridTime, HybridLogicalClock, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { treeKind } from '../../crdt/document/kinds.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import { Documents } from '../../replica/documents/documents.ts';
@@ -21,14 +14,16 @@ import type { Batch, Operations } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { generationOf } from '../../sync/generation.ts';
 import type { Carried } from '../../sync/access/carried.ts';
-import { fileListIdOf } from '../files/list-id.ts';
-import { Blanker, type Owner } from './blank.ts';
+import { Blanker } from './blank.ts';
+import { unnamedYjsKeys } from './blank-yjs.ts';
+import { updatesMap } from '../yjs/names.ts';
 import { contentsOf } from './contents.ts';
 import { deleteCopies } from './copies.ts';
 import type { Digest } from './digest.ts';
 import { editsOf, storeUnmerged, offerHidden } from './offer.ts';
 import { apply, byDocument, changesIn, joined, streamOf, type Change, ownChangesIn } from './operations.ts';
-import { hasUnknownKind } from './tidy.ts';
+import { Described } from './described.ts';
+import { revive, trashedIn, withErasedNodeKeys } from './revive.ts';
 import { clashesWith, ignoresForks, rivalsFor } from './forks.ts';
 import { redo } from './redo.ts';
 import { separateVersions, viewsOf } from './spliced-words.ts';
@@ -59,6 +54,8 @@ export class Conversion {
   readonly #context: ConversionContext;
   /** What `#replay` has refused. */
   readonly #invalid: Change[] = [];
+  /** Set while an erased write is restored. */
+  #stamp: HybridTime | undefined;
 
   /** `batches`: those that count, of all generations. `digest` stands for the first of them. For `inSlices`. */
   static *of(
@@ -121,24 +118,55 @@ export class Conversion {
     const { clashing, side } = clashesWith(current, old);
     yield* applied(before, side);
 
+    const space = new Described(merged, spaceId);
+    const { catalogueId } = space;
+    const isBase = current.length === 0;
+    const trashed = isBase
+      ? []
+      : trashedIn(merged, new Set(old.filter(isNew).map(one => one.carried.documentId)));
+    const shared = byDocument(old.filter(change => !isNew(change)));
     const lacking: Change[] = [];
     const refused = new Set<Change>();
     for (const change of old) {
       if (!isNew(change) || clashing.has(change)) continue;
       // A key may exist both as it is and as a hash, so blanking has to know where the change went.
-      const placed = apply(merged, change);
+      const placed = apply(merged, isBase ? change : withErasedNodeKeys(merged, change));
       if (placed !== undefined) {
         lacking.push(placed);
         ends.set(streamOf(change), change.end);
       } else refused.add(change);
       yield;
     }
-    const catalogueId = catalogueIdOf(nobleCrypto, spaceId);
     const changes = { old: byDocument(old), current: byDocument(current), lacking: byDocument(lacking) };
-    if (current.length > 0) deleteCopies(merged, catalogueId, changes);
+    if (!isBase) deleteCopies(merged, space, changes);
     while (merged.hasPending) this.deletions.push(merged.drainPending());
-    yield* this.#blank(changes.current, changes.lacking, catalogueId);
-    if (lacking.some(isUnknown) || hasUnknownKind(merged.document(catalogueId))) this.isBlanked = false;
+    yield* this.#blank(changes.current, changes.lacking, space);
+    if (lacking.some(isUnknown) || space.hasUnknownKind) this.isBlanked = false;
+    const changesOf = (id: DocumentId) => {
+      const known = shared.get(id) ?? [];
+      const seen = new Map(known.map(change => [streamOf(change), change.end]));
+      const unseen = changes.current
+        .get(id)
+        ?.filter(change => change.end > (seen.get(streamOf(change)) ?? 0));
+      return { shared: known, unseen: unseen ?? [] };
+    };
+    const lengthAfter = (id: DocumentId, some: readonly Change[]): number => {
+      const documents = this.#newDocuments();
+      for (const change of some) apply(documents, change);
+      return documents.text(id).length;
+    };
+    const stamped = (stamp: HybridTime, edit: () => void): void => {
+      this.#stamp = stamp;
+      edit();
+      this.#stamp = undefined;
+    };
+    for (const id of isBase ? [] : changes.lacking.keys())
+      for (const key of unnamedYjsKeys(before.document(id), merged.document(id)))
+        merged.transact(
+          id,
+          document => void document.map(updatesMap).list(replicaId.slice(0, 12)).push([key]),
+        );
+    revive({ before, merged, space, changesOf, lengthAfter, stamped }, trashed);
 
     const ownLogs = new Set(
       batches.flatMap(({ body, replicaId: id }) =>
@@ -149,12 +177,10 @@ export class Conversion {
     const sides = { before, merged, catalogueId, device: deviceIdOf(nobleCrypto, deviceKey) };
     const left = redo(before, merged, [...clashing].filter(isOwn));
     offerHidden(sides, [...lacking.filter(isOwn), ...left]);
-    const listed = merged.document(catalogueId).map('documents').keys();
+    const { listed } = space;
     for (const [id, carried] of byDocument(lacking.filter(({ type }) => type === 'text'))) {
       // A note's id begins like its board's.
-      const isPage =
-        id === firstPageIdOf(nobleCrypto, spaceId) || listed.some(one => one.startsWith(id.slice(0, 16)));
-      if (!isPage) continue;
+      if (!listed.some(one => one.startsWith(id.slice(0, 16)))) continue;
       const known = changes.current.get(id);
       const views = viewsOf(changes.old.get(id) ?? [], batchOf, delivered);
       if (known !== undefined) views.unshift(known);
@@ -177,7 +203,7 @@ export class Conversion {
   #newDocuments(): Documents {
     const { replicaId, wallMs } = this.#context;
     return new Documents(replicaId, documentEngine, {
-      stamp: overwritten => this.stamps.stampOver(overwritten, wallMs),
+      stamp: overwritten => this.#stamp ?? this.stamps.stampOver(overwritten, wallMs),
     });
   }
 
@@ -192,18 +218,10 @@ export class Conversion {
     return accepted;
   }
 
-  #ownerOf(id: DocumentId, catalogueId: DocumentId): Owner {
-    const { spaceId } = this.#context;
-    if (this.merged.document(catalogueId).map('documents').has(id)) return 'listed';
-    return [catalogueId, firstPageIdOf(nobleCrypto, spaceId), fileListIdOf(spaceId)].includes(id)
-      ? 'space'
-      : 'program';
-  }
-
   *#blank(
     current: Map<DocumentId, Change[]>,
     lacking: Map<DocumentId, Change[]>,
-    catalogueId: DocumentId,
+    space: Described,
   ): Generator<void, void> {
     const { merged } = this;
     const deletions = byDocument(this.deletions.flatMap(body => ownChangesIn(body, this.#context.replicaId)));
@@ -214,7 +232,8 @@ export class Conversion {
         merged.document(id),
         known,
         changes,
-        this.#ownerOf(id, catalogueId),
+        space.kindOf(id),
+        current.size === 0,
       );
       const blanked: Change[] = [];
       for (const change of joined(changes)) {

@@ -5,21 +5,23 @@
  * are **carried** (rewritten) into the new **generation**, the logs that follow the erasure (ERASE20). They
  * are deleted by edits, since two devices may carry the same operation.
  */
+import { keys } from '../../base/stored-keys.ts';
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { type OpId, opKey } from '../../crdt/context.ts';
 import { type EditEntry, pathOf } from '../../crdt/document/messages.ts';
 import { isOverwritten } from '../pages/conflicts.ts';
 import { hashOf, noteIdOf } from '../../replica/documents/note-id.ts';
-import { isShown, treesOf } from './contents.ts';
+import { isShown } from './contents.ts';
 import { editsOf } from './offer.ts';
-import { type Editor, tidyNote, tidyThread } from './tidy.ts';
+import { type Editor, remove } from './tidy.ts';
+import type { Described } from './described.ts';
 import type { Change } from './operations.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { parseOpId } from '../../crdt/parse-op-id.ts';
 import { fieldsOf } from '../recovery/same-person.ts';
-import { tidyGuestEntry } from './tidy-guests.ts';
+import { guestErasures } from '../../services/guest-links/erasing.ts';
 
 /** The longest copy that `Note` accepts. */
 const copyUnitsMax = 40_000;
@@ -37,42 +39,31 @@ const valuesIn = (edits: readonly EditEntry[]): unknown[] =>
   edits.flatMap(({ ops }) => ops.map((op): unknown => 'value' in op && op.value)).flat();
 
 /** Touches only what is about to be carried: later edits may quote whatever they like. */
-export function deleteCopies(merged: Documents, catalogueId: DocumentId, changes: Changes): void {
-  const editor = {
-    documents: merged,
-    transact: (id: DocumentId, edit: Parameters<Editor['transact']>[1]) => void merged.transact(id, edit),
-  };
+export function deleteCopies(merged: Documents, space: Described, changes: Changes): void {
+  const editor: Omit<Editor, 'clearText'> = { space, transact: (id, edit) => void merged.transact(id, edit) };
   const written = new Set(valuesIn(editsOf([...changes.lacking.values()].flat())));
   for (const [id, lacking] of changes.lacking) {
+    if (space.kindOf(id) === undefined) continue;
     const document = merged.document(id);
-    const entry = merged.document(catalogueId).map('documents').map(id);
-    const paths = new Map(
-      editsOf(lacking)
-        .map(({ container }) => pathOf(container))
-        .map(path => [path.join('/'), path]),
-    );
-    const nodes = new Map(
-      treesOf(document).flatMap(([, tree]) =>
-        [...tree.walk(), ...tree.walk('trash')].map(({ id: node }) => [opKey(node), { tree, node }] as const),
-      ),
-    );
-    for (const [top, key = '', field = ''] of paths.values()) {
-      tidyGuestEntry(editor, id, top, key);
-      const item = nodes.get(key);
-      if (top === 'comments' && (field === 'quote' || field === 'context')) tidyThread(editor, id, key);
-      else if (top === 'notes' && item !== undefined) {
-        deleteMergedNote(merged, id, item.node, changes);
-        tidyNote(editor, id, item.tree, item.node);
-      } else if (top === 'agreed') {
-        const titles = document.map(top).map(key);
-        const title = titles.get(field);
-        if (title !== undefined && title !== (item ? item.tree.get(item.node, 'title') : entry.get('title')))
-          editor.transact(id, () => void titles.delete(field));
-      } else if (top === 'review' && id === catalogueId) {
-        if (!isNewEntry(merged, document, key, changes.lacking, written))
-          editor.transact(id, () => void document.map(top).delete(key));
-      }
+    const paths = editsOf(lacking).map(({ container }) => pathOf(container));
+    const entries = new Set(paths.map(path => path.slice(0, 2).join('/')));
+    const isCarried = (...path: readonly string[]): boolean => entries.has(path.slice(0, 2).join('/'));
+    for (const { tree, node } of space.nodesOf(id).filter(one => isCarried(keys.notes, opKey(one.node)))) {
+      deleteMergedNote(merged, id, node, changes);
+      if (space.hasOutdatedNote(id, tree, node))
+        editor.transact(id, () => void tree.set(node, keys.note, ''));
     }
+    const edited = new Set(paths.map(path => path.join('/')));
+    for (const { container, of } of space.outdatedCopies(id)) {
+      const path = pathOf(container.id);
+      const isNew =
+        of === 'merge' && isNewEntry(merged, document, container.id.key, changes.lacking, written);
+      if ((of === 'answer' ? isCarried(...path) : edited.has(path.join('/'))) && !isNew)
+        remove(editor, id, container);
+    }
+    const ids = new Set(paths.map(([, key = '']) => key.split('.')[0]));
+    for (const edit of guestErasures(document, space.kindOf(id), one => ids.has(one)))
+      editor.transact(id, edit);
   }
 }
 
@@ -91,10 +82,10 @@ function isNewEntry(
   lacking: Changes['lacking'],
   written: ReadonlySet<unknown>,
 ): boolean {
-  const [type, page, start, end, text = '', versions] = fieldsOf(catalogue.map('review').get(key));
+  const [type, page, start, end, text = '', versions] = fieldsOf(catalogue.map(keys.review).get(key));
   if (type !== 'cell' && type !== 'versions') return text === '' || written.has(text);
   const edits = lacking.get(page as DocumentId);
-  if (edits === undefined || catalogue.root.gSet('reviewed').has(key)) return false;
+  if (edits === undefined || catalogue.root.gSet(keys.reviewed).has(key)) return false;
   const first = parseOpId(type === 'cell' ? key.split(' ')[4] : start);
   if (first === undefined) return false;
   if (type === 'cell') return carries(edits, first);
@@ -128,7 +119,7 @@ function deleteMergedNote(
   const text = merged.text(noteId);
   const copies = merged
     .document(id)
-    .map('notes')
+    .map(keys.notes)
     .gSet(opKey(node))
     .values()
     .flatMap(fact => {

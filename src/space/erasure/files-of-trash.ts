@@ -1,4 +1,5 @@
 /** Deleting a page or a card leaves its attached files in the list, since it can be restored (ERASE22, READER3). */
+import { keys } from '../../base/stored-keys.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { catalogueIdOf, type DocumentId, type SpaceId } from '../../base/ids.ts';
 import type { ErasurePort } from '../../replica/erasure-port.ts';
@@ -13,19 +14,19 @@ export function filesOfTrash(
   mentionsOf = (id: DocumentId): readonly string[] => mentionsIn(documents, id),
 ): string[] {
   const listId = fileListIdOf(spaceId);
-  const files = documents.document(listId).map('files').keys();
+  const files = documents.document(listId).map(keys.files).keys();
   if (files.length === 0) return [];
-  const entries = documents.document(catalogueIdOf(nobleCrypto, spaceId)).map('documents');
+  const entries = documents.document(catalogueIdOf(nobleCrypto, spaceId)).map(keys.documents);
   // A note's id begins as that of its document.
   const removed = new Set(
-    entries.keys().flatMap(id => (entries.map(id).get('removed') === true ? id.slice(0, 16) : [])),
+    entries.keys().flatMap(id => (entries.map(id).get(keys.removed) === true ? id.slice(0, 16) : [])),
   );
   const ids = idsIn(documents).filter(id => id !== listId);
   const nodes = ids.flatMap(id =>
     treesOf(documents.document(id)).flatMap(([, tree]) =>
       [...tree.walk('trash')].map(node => ({
         noteId: noteIdOf(id, node.id),
-        note: tree.get(node.id, 'note'),
+        note: tree.get(node.id, keys.note),
       })),
     ),
   );

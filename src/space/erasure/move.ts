@@ -3,6 +3,7 @@
  * with the old operations but no deleted content, and deletes the old logs. The erasing admin's carrier is
  * the **base**. Everything here is read from the disk, which tabs share.
  */
+import { keys as storedKeys } from '../../base/stored-keys.ts';
 import { assert } from '../../base/assert.ts';
 import { equalBytes, utf8, toHex } from '../../base/bytes.ts';
 import { catalogueIdOf, replicaIdOf, type BatchId } from '../../base/ids.ts';
@@ -37,6 +38,7 @@ import { Conversion } from './conversion.ts';
 import { type Digest, readDigest } from './digest.ts';
 import { isDamaged, keyOf, readLog, replacePacks, type DiskLog } from './disk-log.ts';
 import { changesIn } from './operations.ts';
+import { Described } from './described.ts';
 import { erasedFile, tidy } from './tidy.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 
@@ -45,7 +47,7 @@ export { Publisher } from '../readers/publisher.ts';
 export { repairStranded } from './stranded.ts';
 
 /** In the catalogue, by device: its latest request to erase. */
-const requestsMap = 'erasures';
+const requestsMap = storedKeys.erasures;
 
 type Body = Certificate | Operations | RecordBody;
 type Disk = Awaited<ReturnType<typeof judge>>;
@@ -133,17 +135,14 @@ export function prepare({ documents: sessions, replica, spaceId }: SpaceRuntime,
   const catalogue = sessions.valuesOf(catalogueIdOf(nobleCrypto, spaceId));
   if (catalogue.document.map(requestsMap).get(replica.deviceId) === request) return;
   const { documents } = replica.erasurePort;
-  tidy(
-    {
-      documents,
-      transact: (id, edit) => sessions.valuesOf(id).transact(edit),
-      clearText: id => {
-        const { length } = documents.contentsOf(id) ?? '';
-        if (length > 0) sessions.textOf(id).write([{ from: 0, to: length, insert: '' }]);
-      },
+  tidy({
+    space: new Described(documents, spaceId),
+    transact: (id, edit) => sessions.valuesOf(id).transact(edit),
+    clearText: id => {
+      const { length } = documents.contentsOf(id) ?? '';
+      if (length > 0) sessions.textOf(id).write([{ from: 0, to: length, insert: '' }]);
     },
-    spaceId,
-  );
+  });
   catalogue.transact(document => void document.map(requestsMap).set(replica.deviceId, request));
 }
 
@@ -295,8 +294,10 @@ function transactionOf(
 /** A deleted file would otherwise stay for some weeks. */
 async function deleteErasedFiles({ platform, spaceId }: SpaceRuntime, documents: Documents): Promise<void> {
   const list = documents.document(fileListIdOf(spaceId));
-  const deleted = list.map('deleted');
-  const ids = deleted.keys().filter(id => deleted.get(id) === erasedFile && !list.map('files').has(id));
+  const deleted = list.map(storedKeys.deleted);
+  const ids = deleted
+    .keys()
+    .filter(id => deleted.get(id) === erasedFile && !list.map(storedKeys.files).has(id));
   if (ids.length === 0) return;
   const store = await (await platform.load.files(spaceId)).openStore();
   try {

@@ -3,6 +3,7 @@
  * that follow an erasure (ERASE6). Review normally finds them by comparing concurrent batches, and those are
  * about to be deleted.
  */
+import { keys } from '../../base/stored-keys.ts';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import { treeKind } from '../../crdt/document/kinds.ts';
@@ -40,24 +41,24 @@ export function offerHidden({ before, merged, catalogueId, device }: Sides, own:
     const entry = [type, id, tree, node ? opKey(node) : null, text, device, null];
     const key = hashOf(merged.document(catalogueId).context.replicaId + JSON.stringify(entry));
     merged.transact(catalogueId, catalogue => {
-      if (!catalogue.map('review').has(key)) catalogue.map('review').set(key, entry);
+      if (!catalogue.map(keys.review).has(key)) catalogue.map(keys.review).set(key, entry);
     });
   };
   const changes = byDocument(own);
-  const entryIn = (side: Documents, id: string) => side.document(catalogueId).map('documents').map(id);
+  const entryIn = (side: Documents, id: string) => side.document(catalogueId).map(keys.documents).map(id);
 
   for (const { container } of editsOf(changes.get(catalogueId))) {
     const [top, id = null, key] = pathOf(container);
-    if (top !== 'name' && (top !== 'documents' || key !== 'title')) continue;
+    if (top !== keys.name && (top !== keys.documents || key !== keys.title)) continue;
     const [was, is] = [before, merged].map(side =>
-      id === null ? side.document(catalogueId).root.get('name') : entryIn(side, id).get('title'),
+      id === null ? side.document(catalogueId).root.get(keys.name) : entryIn(side, id).get(keys.title),
     );
     if (typeof was === 'string' && was !== is) add('title', was, id);
   }
 
-  for (const id of merged.document(catalogueId).map('documents').keys() as DocumentId[]) {
+  for (const id of merged.document(catalogueId).map(keys.documents).keys() as DocumentId[]) {
     if (![...changes.keys()].some(edited => edited.startsWith(id.slice(0, 16)))) continue;
-    if (entryIn(merged, id).get('removed') === true && entryIn(before, id).get('removed') !== true)
+    if (entryIn(merged, id).get(keys.removed) === true && entryIn(before, id).get(keys.removed) !== true)
       add('deletion', '', id);
     const edits = editsOf(changes.get(id));
     for (const [name, was] of treesOf(before.document(id))) {
@@ -71,13 +72,13 @@ export function offerHidden({ before, merged, catalogueId, device }: Sides, own:
         const { node, key, value } = op;
         touched.add(opKey(node));
         // A note is merged as a text.
-        if (key === 'note' || !isSame(was.get(node, key), value) || isSame(is.get(node, key), value))
+        if (key === keys.note || !isSame(was.get(node, key), value) || isSame(is.get(node, key), value))
           continue;
-        if (key === 'title' && typeof value === 'string') add('title', value, id, name, node);
+        if (key === keys.title && typeof value === 'string') add('title', value, id, name, node);
         else
           add(
             'value',
-            JSON.stringify([key, value, key === 'when' ? was.get(node, 'title') : '']),
+            JSON.stringify([key, value, key === keys.when ? was.get(node, keys.title) : '']),
             id,
             name,
             node,
@@ -129,10 +130,10 @@ export function storeUnmerged(
   if (insert === '') return;
   merged.edit(pageId, [{ from: 0, to: 0, insert }], 0);
   merged.transact(catalogueId, catalogue => {
-    const entry = catalogue.map('documents').map(pageId);
-    entry.set('kind', 'page');
-    entry.set('title', 'Edits that could not be merged');
-    catalogue.list('order').push(pageId);
+    const entry = catalogue.map(keys.documents).map(pageId);
+    entry.set(keys.kind, 'page');
+    entry.set(keys.title, 'Edits that could not be merged');
+    catalogue.list(keys.order).push(pageId);
   });
 }
 

@@ -2,6 +2,7 @@
  * Makes the edits of a copied profile again under new ids, since the new generation has other edits under theirs
  * (ERASE6, `clashesWith` in forks.ts). Only what that copy still showed is written, and nothing is overwritten.
  */
+import { keys as storedKeys } from '../../base/stored-keys.ts';
 import { AssertionError } from '../../base/assert.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
@@ -102,7 +103,7 @@ class Redo {
       const values = [...was.values(node)].map(
         ([key, value]) => [key, this.#renamed(value) ?? null] as const,
       );
-      const all = { ...Object.fromEntries(values), ...(note !== '' && { note }) };
+      const all = { ...Object.fromEntries(values), ...(note !== '' && { [storedKeys.note]: note }) };
       this.#nodes.set(
         opKey(node),
         isLive ? is.create({ parent: under, index: is.countIn(under) }, all) : undefined,

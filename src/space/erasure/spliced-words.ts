@@ -2,6 +2,7 @@
  * Separates words and numbers that several devices changed at once (ERASE6): 150 and 180 must
  * not read "180150". Merge repair finds those by comparing concurrent batches, which are about to be deleted.
  */
+import { keys } from '../../base/stored-keys.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
 import { idAt } from '../../crdt/text/id-range.ts';
@@ -105,7 +106,7 @@ export function separateVersions(
     if (versions.length > 1 && id !== null)
       merged.transact(catalogueId, catalogue => {
         catalogue
-          .map('review')
+          .map(keys.review)
           .set(`${documentId} rivals ${opKey(id)}`, ['rivals', documentId, null, null, '', null, null]);
       });
   }

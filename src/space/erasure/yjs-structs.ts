@@ -31,8 +31,8 @@ export function rangeAt<Range extends Pick<Struct, 'clock' | 'end'>>(
   return range !== undefined && clock < range.end ? range : undefined;
 }
 
-/** No later update can bring these back. `stored` may overlap. */
-export function hiddenStructs(stored: readonly Struct[], isDeleted: (id: ItemId) => boolean): Set<Struct> {
+/** `hidden`: no later update can bring these back. `placeOf` is undefined while Yjs holds an item back. `stored` may overlap. */
+export function hiddenStructs(stored: readonly Struct[], isDeleted: (id: ItemId) => boolean) {
   const byClient = groupBy(withoutOverlaps(stored), ({ client }) => client);
   const find = ([client, clock]: ItemId): Struct | undefined => rangeAt(clock, byClient.get(client));
   const structs = [...byClient.values()].flat();
@@ -67,7 +67,7 @@ export function hiddenStructs(stored: readonly Struct[], isDeleted: (id: ItemId)
     const isOrphan = typeof parent === 'object' && (isDeleted(parent) || hidden.has(find(parent) as Struct));
     if (isOrphan || parent === undefined) hidden.add(struct);
   }
-  return hidden;
+  return { hidden, placeOf: (id: ItemId) => places.get(find(id)) };
 }
 
 /** In the order of their clocks. */

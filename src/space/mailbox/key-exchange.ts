@@ -81,7 +81,8 @@ export class KeyExchange {
   /** Whether a reading link that was made here opens these batches. */
   servesReaders(clock: ReadonlyVectorClock): boolean {
     return (
-      this.#context.runtime.locks.readers?.owesFloor !== true && this.opened?.readers?.holds(clock) !== false
+      this.#context.runtime.locks.readers?.isDueFor(clock) !== true &&
+      this.opened?.readers?.holds(clock) !== false
     );
   }
   /** Only a new part in this mailbox can bring work. Those of files and of earlier keys are not watched. */
@@ -128,6 +129,7 @@ export class KeyExchange {
     if (this.opened === undefined || this.outcome.type !== 'done' || !replica.isOnline || !setting.uploads)
       return false;
     const { exchange, readers } = this.opened;
+    await this.#context.runtime.locks.readers?.settle();
     const failure = (await this.#run(exchange.upload())) ?? (readers && (await this.#run(readers.upload())));
     changed();
     return failure === undefined;
@@ -261,6 +263,7 @@ export class KeyExchange {
   ): Promise<{ readonly failure: MailboxFailure | undefined; readonly isFilled: boolean }> {
     const { options, replica, runtime } = this.#context;
     const { exchange, handover, readers } = opened;
+    await runtime.locks.readers?.settle();
     if (!this.holdsAll)
       await within(runtime.platform, storedWithinMs, runtime.driver, () => replica.status().whole);
     uploading();

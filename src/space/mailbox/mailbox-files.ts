@@ -4,6 +4,7 @@
  * files are there, and only a writer's upload counts. Transfers run beside the exchange of changes, and never
  * delay it.
  */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import { fromHex, toHex } from '../../base/bytes.ts';
 import type { StoreOutcome } from '../../services/files/copies.ts';
 import { standardLayout } from '../../services/files/layout.ts';
@@ -47,7 +48,7 @@ interface Owner {
 }
 
 /** In the list of files, under `file/device`: the ids of the parts, in the order of the pieces. */
-const uploadsMap = 'mailbox';
+const uploadsMap = 'mailbox' satisfies StoredKey<'files'>;
 /**
  * Holders that are online together leave a file to one of them, until the listing has not changed for this
  * long.

@@ -1,32 +1,38 @@
 /**
  * Finds the deleted content that a space's documents still hold, and takes it out of a copy (READER3). An erasure
- * deletes the same by edits (../erasure/tidy.ts). That would not do here: readers go on applying the writers'
+ * deletes much of it by edits (../erasure/tidy.ts). That would not do here: readers go on applying the writers'
  * operations, so their documents must not contain any that the writers lack.
  */
 import { toHex } from '../../base/bytes.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { catalogueIdOf, firstPageIdOf, isId, type DocumentId, type SpaceId } from '../../base/ids.ts';
+import type { DocumentId } from '../../base/ids.ts';
+import { describeNodeKey, isDescribed, keys, pathsOf } from '../../base/stored-keys.ts';
 import { opKey } from '../../crdt/context.ts';
+import { blankValue } from '../../crdt/document/blank.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { FixedBinding } from '../../crdt/document/handles/handle.ts';
 import { DocumentMap } from '../../crdt/document/handles/map.ts';
-import { mapCode, registerKind } from '../../crdt/document/kinds.ts';
+import { mapCode } from '../../crdt/document/kinds.ts';
 import { pathOf } from '../../crdt/document/messages.ts';
+import { List } from '../../crdt/list/list.ts';
 import { ClearableRegister } from '../../crdt/registers/clearable-register.ts';
+import { GSet } from '../../crdt/sets/g-set.ts';
+import { TwoPhaseSet } from '../../crdt/sets/two-phase-set.ts';
 import { Text } from '../../crdt/text/text.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
+import { erasedNameOf, isErasedName } from '../../replica/documents/erased-names.ts';
 import { noteIdOf } from '../../replica/documents/note-id.ts';
+import { withoutPlainReplies } from '../../services/guest-links/records.ts';
+import { blankYjs } from '../erasure/blank-yjs.ts';
 import { idsIn, isSame, shownMarksOf, treesOf } from '../erasure/contents.ts';
-import { isPicture, keptInTrash, type Editor } from '../erasure/tidy.ts';
-import { fileListIdOf } from '../files/list-id.ts';
+import { containersAt, isCurrentFactOf, ofDeletedNodes, type Described } from '../erasure/described.ts';
+import { conflictType } from '../pages/conflicts.ts';
 import { cellOf } from '../values/cells.ts';
 import { collectionKeys, isCollection, liveIds, partsOf } from '../values/collection-layout.ts';
-import { keyOf, remainingValue, slotOf } from '../values/slots.ts';
+import { isReplaced, remainingValue } from '../values/slots.ts';
 import { hiddenName } from './omissions.ts';
-
-type Documents = Editor['documents'];
 
 /** Deleted content that a writer can bring back. */
 export interface Hidden {
@@ -46,75 +52,110 @@ export interface Findings {
   readonly deleted: readonly DocumentId[];
 }
 
-/** It reads nothing of other documents, so the result holds until this one or `filesOfTrash` changes. */
-export function findHidden(
-  documents: Documents,
-  id: DocumentId,
-  spaceId: SpaceId,
-  filesOfTrash: readonly string[],
-): Findings {
-  const document = documents.document(id);
-  const hidden = [...marksIn(documents.text(id), ''), ...hiddenInMap(document, document.containers)];
-  const deleted: DocumentId[] = [];
-  // The app keeps a node's comments, tags and votes in top-level maps, under the node's key.
-  for (const [, tree] of treesOf(document))
-    for (const { id: node } of tree.walk('trash')) {
-      deleted.push(noteIdOf(id, node));
-      for (const map of document.containers.sortedChildren())
-        hidden.push(...map.under(opKey(node)).map(one => dropped(document, one)));
-    }
-  if (id === fileListIdOf(spaceId)) hidden.push(...deletedFilesIn(document, filesOfTrash));
-  if (id !== catalogueIdOf(nobleCrypto, spaceId)) return { hidden, deleted };
-  const entries = document.map('documents');
-  for (const key of new Set([firstPageIdOf(nobleCrypto, spaceId), ...entries.keys().filter(isId)])) {
-    if (entries.map(key).get('removed') !== true) continue;
-    deleted.push(key as DocumentId);
-    const title = containerAt(document, 'documents', key)?.child('title', registerKind.code);
-    if (title !== undefined) hidden.push({ name: nameOf(title), content: '', hide: () => blank(title) });
+/** Competing versions that no page shows. An undo can bring them back. */
+export const settledIn = (space: Described, id: DocumentId): Container[] =>
+  (id === space.catalogueId ? space.outdatedCopies(id) : [])
+    .map(({ container }) => container)
+    .filter(entry => [cellOf(entry)?.value as unknown].flat()[0] === conflictType);
+
+/** The result holds until the document, its kind, `settledIn` or `filesOfTrash` changes. */
+export function findHidden(space: Described, id: DocumentId, filesOfTrash: readonly string[]): Findings {
+  const { documents } = space;
+  const [document, kind] = [documents.document(id), space.kindOf(id)];
+  const undescribed = containersAt(document, ['*']).filter(one => kind && !isDescribed(kind, one.id.key));
+  const files = id === space.listId ? deletedFilesIn(document, filesOfTrash) : [];
+  const removed = id === space.catalogueId ? space.listed.filter(one => space.isRemoved(one)) : [];
+  const titles = removed.flatMap(one => containersAt(document, [keys.documents, one, keys.title]));
+  const hidden = [
+    ...marksIn(documents.text(id), ''),
+    ...hiddenInMap(document, document.containers, kind === undefined),
+    ...[...ofDeletedNodes(document, kind), ...files, ...undescribed].map(one => dropped(document, one)),
+    ...[...titles, ...settledIn(space, id)].map(one => ({
+      name: nameOf(one),
+      content: '',
+      hide: () => blank(one),
+    })),
+  ];
+  for (const described of pathsOf(kind))
+    if ('isReply' in described)
+      hidden.push(...containersAt(document, described.path).flatMap(plainRepliesIn));
+    else if ('of' in described && described.of === 'heading')
+      hidden.push(...containersAt(document, [...described.path, '*']).flatMap(plainKeyOf));
+  const notes = treesOf(document).flatMap(([, tree]) =>
+    [...tree.walk('trash')].map(node => noteIdOf(id, node.id)),
+  );
+  return { hidden, deleted: [...notes, ...removed] };
+}
+
+/** Takes out what only repeats earlier content, or is for writers. Nobody has to watch for it to come back. */
+export function hideCopies(space: Described, id: DocumentId): void {
+  const document = space.documents.document(id);
+  hideInValues(document.containers, blankYjs(document));
+  const settled = new Set(settledIn(space, id));
+  for (const { container } of space.outdatedCopies(id)) if (!settled.has(container)) blank(container);
+  for (const { tree, node } of space.kindOf(id) ? space.nodesOf(id) : []) {
+    const leaf = containersAt(document, tree.path)
+      .map(one => one.loadedLeaf)
+      .find(one => one instanceof Tree);
+    const agent = leaf?.slots.known(node.replicaId);
+    const note = agent && leaf?.nodes.get(agent, node.counter)?.entries?.get(keys.note);
+    if (note && space.hasOutdatedNote(id, tree, node)) Object.assign(note, { value: '' });
   }
-  return { hidden, deleted };
+  const isCurrent = isCurrentFactOf(document, true);
+  for (const described of pathsOf(space.kindOf(id)))
+    if (described.role === 'writers' && !described.isReply)
+      containersAt(document, described.path).forEach(blank);
+    else if ('of' in described && described.of === 'note')
+      for (const { loadedLeaf: facts } of containersAt(document, described.path))
+        if (facts instanceof GSet)
+          for (const fact of facts.values()) if (!isCurrent(fact)) facts.elements.delete(valueKey(fact));
+}
+
+/** `yjs`: the entries of its update lists, blanked. */
+function hideInValues(container: Container, yjs: ReadonlyMap<string, Value>): void {
+  const leaf = container.loadedLeaf;
+  if (leaf instanceof TwoPhaseSet)
+    for (const value of leaf.removed.values()) leaf.removed.delete(valueKey(value));
+  for (let at = 0; leaf instanceof List && yjs.size > 0 && at < leaf.length; at++) {
+    const entry = yjs.get(opKey(leaf.idAt(at)));
+    if (entry !== undefined) blankValue(leaf, leaf.idAt(at), entry);
+  }
+  for (const child of container.sortedChildren()) hideInValues(child, yjs);
 }
 
 /** The ids that readers get nothing of: what is in the trash, its notes, and pictures that nothing else shows. */
 export function whollyHidden(
-  documents: Documents,
-  spaceId: SpaceId,
+  space: Described,
   findingsOf: (id: DocumentId) => Findings,
   mentionsOf: (id: DocumentId) => readonly string[],
 ): Set<DocumentId> {
-  const ids = idsIn(documents);
+  const ids = idsIn(space.documents);
   const deleted = new Set(ids.flatMap(id => findingsOf(id).deleted));
   // A note's id begins as that of its document.
-  const trash = new Set(findingsOf(catalogueIdOf(nobleCrypto, spaceId)).deleted.map(id => id.slice(0, 16)));
+  const trash = new Set(space.listed.flatMap(id => (space.isRemoved(id) ? id.slice(0, 16) : [])));
   const hidden = new Set(ids.filter(id => deleted.has(id) || trash.has(id.slice(0, 16))));
-  const pictures = ids.filter(id => documents.document(id).root.has('bytes'));
+  const pictures = ids.filter(id => space.documents.document(id).root.has(keys.bytes));
   if (pictures.length === 0) return hidden;
   const used = new Set(ids.flatMap(id => (hidden.has(id) ? [] : mentionsOf(id))));
-  for (const id of pictures) if (!used.has(id) && isPicture(documents, id)) hidden.add(id);
+  for (const id of pictures) if (!used.has(id) && space.isPicture(id)) hidden.add(id);
   return hidden;
 }
 
-export function containerAt(document: Document, ...path: string[]): Container | undefined {
-  return path.reduce<Container | undefined>((map, key) => map?.child(key, mapCode), document.containers);
-}
+const writesIn = ({ loadedLeaf: leaf }: Container) =>
+  leaf instanceof ClearableRegister ? leaf.register.siblings.siblings() : [];
 
 /** Takes the values out of the registers in there. They keep what later writes refer to. */
-export function blank(container: Container | undefined): void {
-  const leaf = container?.loadedLeaf;
-  if (leaf instanceof ClearableRegister)
-    for (const sibling of leaf.register.siblings.siblings()) Object.assign(sibling, { value: null });
-  for (const child of container?.sortedChildren() ?? []) blank(child);
+function blank(container: Container): void {
+  for (const { dot } of writesIn(container)) blankValue(container.loadedLeaf, dot);
+  for (const child of container.sortedChildren()) blank(child);
 }
 
 const nameOf = ({ id }: Container, ...more: string[]): string => hiddenName(pathOf(id), id.kind, ...more);
 
 function dropped(document: Document, container: Container): Hidden {
   const { id, parent } = container;
-  return {
-    name: nameOf(container),
-    content: stateOf(document, container),
-    hide: () => parent?.discard(id.key, id.kind),
-  };
+  const hide = (): void => parent?.discard(id.key, id.kind);
+  return { name: nameOf(container), content: stateOf(document, container), hide };
 }
 
 function stateOf(document: Document, container: Container): string {
@@ -124,60 +165,75 @@ function stateOf(document: Document, container: Container): string {
   return [...container.sortedChildren()].map(child => stateOf(document, child)).join('');
 }
 
+/** Versions up to 2.0 stored private replies unencrypted. */
+function plainRepliesIn(container: Container): Hidden[] {
+  const { loadedLeaf: leaf } = container;
+  const value = withoutPlainReplies(container);
+  const hide = (): void => writesIn(container).forEach(({ dot }) => blankValue(leaf, dot, value));
+  return value === undefined
+    ? []
+    : [{ name: nameOf(container, 'plain'), content: '', isAlwaysHidden: true, hide }];
+}
+
+/** Versions up to 2.0 stored a former heading as the key itself. */
+function plainKeyOf(container: Container): Hidden[] {
+  const { id, parent, loadedLeaf, live } = container;
+  const hide = (): void => {
+    parent?.discard(id.key, id.kind);
+    const hashed = parent?.ensureChild(erasedNameOf(id.key), id.kind);
+    if (hashed === undefined || hashed.edited) return;
+    hashed.setLeaf(loadedLeaf);
+    hashed.edited = true;
+    for (const [replicaId, counter] of live) hashed.live.set(replicaId, counter);
+  };
+  return isErasedName(id.key)
+    ? []
+    : [{ name: nameOf(container, 'plain'), content: '', isAlwaysHidden: true, hide }];
+}
+
 /** Also what lies inside deleted content: that stays hidden when the rest comes back. */
-function* hiddenInMap(document: Document, container: Container): Iterable<Hidden> {
+function* hiddenInMap(document: Document, container: Container, isProgram: boolean): Iterable<Hidden> {
   const map = new DocumentMap(new FixedBinding(document, container));
-  if (isCollection(map)) yield* deletedRecordsIn(document, map, container);
+  if (isCollection(map)) {
+    const { order, deleted } = partsOf(map);
+    const live = new Set(liveIds(order.toArray(), deleted.values()));
+    for (const record of container.child(collectionKeys.records, mapCode)?.sortedChildren() ?? [])
+      if (record.edited && !live.has(record.id.key)) yield dropped(document, record);
+  }
   for (const child of container.sortedChildren()) {
     if (!child.edited) continue;
-    if (!child.present || isReplaced(container, child)) yield dropped(document, child);
+    if (!child.present || isReplaced(child)) yield dropped(document, child);
     const leaf = child.leaf(document.context);
-    if (child.id.kind === mapCode) yield* hiddenInMap(document, child);
+    if (child.id.kind === mapCode) yield* hiddenInMap(document, child, isProgram);
     else if (leaf instanceof Text) yield* marksIn(leaf, nameOf(child));
-    else if (leaf instanceof Tree) yield* trashIn(leaf, child);
-    else if (leaf instanceof ClearableRegister) yield* overwrittenIn(leaf, child);
+    else if (leaf instanceof Tree) yield* hiddenInTree(leaf, child, isProgram);
+    else if (leaf instanceof ClearableRegister) yield* overwrittenIn(child);
   }
 }
 
-/** A program's `set` and `delete` only point away from what they replace (../values/SPEC.md). */
-function isReplaced(map: Container, { id }: Container): boolean {
-  const key = keyOf(id.key);
-  if (key === undefined) return false;
-  const slot = slotOf({ container: map, fields: undefined }, key);
-  if (slot.storedKey === id.key) return false;
-  if (id.key !== key) return true;
-  // Kinds beside an untagged value are not replaced: handles of those kinds may be all that uses them.
-  return slot.cell?.type !== 'shared' && (id.kind !== registerKind.code || slot.kind === undefined);
-}
-
-function deletedRecordsIn(document: Document, map: DocumentMap, container: Container): Hidden[] {
-  const { order, deleted } = partsOf(map);
-  const live = new Set(liveIds(order.toArray(), deleted.values()));
-  const records = container.child(collectionKeys.records, mapCode)?.sortedChildren() ?? [];
-  return [...records]
-    .filter(({ id, edited }) => edited && !live.has(id.key))
-    .map(one => dropped(document, one));
-}
-
 /** Every map of the list has keys that begin with a file's id, which is the key to its contents. */
-function deletedFilesIn(list: Document, filesOfTrash: readonly string[]): Hidden[] {
-  const deleted = new Set([...list.map('deleted').keys(), ...filesOfTrash]);
-  return [...list.containers.sortedChildren()]
-    .flatMap(map => [...map.sortedChildren()])
-    .filter(({ id, edited }) => edited && deleted.has(id.key.split('/')[0] ?? ''))
-    .map(one => dropped(list, one));
+function deletedFilesIn(list: Document, filesOfTrash: readonly string[]): Container[] {
+  const deleted = new Set([...list.map(keys.deleted).keys(), ...filesOfTrash]);
+  return containersAt(list, ['*', '*']).filter(({ id }) => deleted.has(id.key.split('/')[0] ?? ''));
 }
 
-function* trashIn(tree: Tree, container: Container): Iterable<Hidden> {
+/** The values of nodes in the trash, and the keys that a program has removed from other nodes. */
+function* hiddenInTree(tree: Tree, container: Container, isProgram: boolean): Iterable<Hidden> {
   const trash = new Set([...tree.walk('trash')].map(({ id }) => opKey(id)));
-  if (trash.size === 0) return;
-  for (const node of tree.nodes.all()) {
-    if (typeof node.name === 'string' || !trash.has(opKey(node.name))) continue;
-    const hide = (): void => {
-      const kept = [...(node.entries ?? [])].filter(([key]) => keptInTrash.has(key));
+  for (const node of trash.size > 0 || isProgram ? tree.nodes.all() : []) {
+    const name = typeof node.name === 'string' ? node.name : opKey(node.name);
+    const entries = [...(node.entries ?? [])];
+    const without = (isHidden: (key: string) => boolean) => (): void => {
+      const kept = [...(node.entries ?? [])].filter(([key]) => !isHidden(key));
       node.entries = kept.length > 0 ? new Map(kept) : undefined;
     };
-    yield { name: nameOf(container, opKey(node.name)), content: '', hide };
+    if (trash.has(name)) {
+      const hide = without(key => isProgram || describeNodeKey(key).outlivesNode !== true);
+      yield { name: nameOf(container, name), content: '', hide };
+    }
+    for (const [key, { value }] of isProgram ? entries : [])
+      if (value === undefined)
+        yield { name: nameOf(container, name, key), content: '', hide: without(one => one === key) };
   }
 }
 
@@ -185,21 +241,16 @@ function* trashIn(tree: Tree, container: Container): Iterable<Hidden> {
  * Writes that lost to a concurrent one, and the fields of a stored object that were set or deleted since. Such a
  * field would show again once its deletion is left out.
  */
-function* overwrittenIn({ register }: ClearableRegister, container: Container): Iterable<Hidden> {
+function* overwrittenIn(container: Container): Iterable<Hidden> {
   const cell = cellOf(container);
   const remaining = remainingValue(container) ?? null;
-  for (const sibling of cell === undefined ? [] : register.siblings.siblings()) {
-    const held = sibling.value as readonly Value[] | null;
+  for (const { dot, value: held } of cell === undefined ? [] : writesIn(container)) {
     if (held === null) continue;
-    const value = isSame(held[2], cell?.value) ? remaining : null;
-    if (isSame(held[2], value)) continue;
-    const hide = (): void => void Object.assign(sibling, { value: held.with(2, value) });
-    yield {
-      name: nameOf(container, opKey(sibling.dot)),
-      content: valueKey(value),
-      isAlwaysHidden: true,
-      hide,
-    };
+    const written = (held as readonly Value[])[2];
+    const value = isSame(written, cell?.value) ? remaining : null;
+    if (isSame(written, value)) continue;
+    const hide = (): void => blankValue(container.loadedLeaf, dot, value);
+    yield { name: nameOf(container, opKey(dot)), content: valueKey(value), isAlwaysHidden: true, hide };
   }
 }
 
@@ -210,5 +261,5 @@ function marksIn(text: Text, name: string): Hidden[] {
   const shown = shownMarksOf(text);
   return marks
     .filter(op => !shown.has(valueKey([op.name, op.value])))
-    .map(op => ({ name: name + opKey(op.id), content: '', hide: () => Object.assign(op, { value: null }) }));
+    .map(op => ({ name: name + opKey(op.id), content: '', hide: () => blankValue(text, op.id) }));
 }

@@ -1,4 +1,5 @@
 /** What published states leave out, as keyed digests in the document that the floor's hash names (READER4). */
+import { keys as storedKeys } from '../../base/stored-keys.ts';
 import { concatBytes, fromHex, toHex, utf8 } from '../../base/bytes.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { DocumentId } from '../../base/ids.ts';
@@ -17,6 +18,9 @@ export const keyedHash = (key: Uint8Array, text: string): string =>
 /** The name of a hidden container, or of a part of it. */
 export const hiddenName = (path: readonly string[], kind: number, ...more: string[]): string =>
   JSON.stringify([path, kind, ...more]);
+
+/** In the floor's document: written after its first states. */
+export const publishedKey = 'published';
 
 /** One transaction holds these. */
 const digestsAtOnce = 32_768;
@@ -70,5 +74,6 @@ export function withheldFiles({ replica, keys, spaceId }: OmissionsSource): (fil
   const omitted = floor && readOmissions(replica.document(floor.hash), listId).get(listId);
   const names = new Set(omitted?.map(nameOf));
   return file =>
-    names.size > 0 && names.has(keyedHash(keys.storage, hiddenName(['files', file], registerKind.code)));
+    names.size > 0 &&
+    names.has(keyedHash(keys.storage, hiddenName([storedKeys.files, file], registerKind.code)));
 }

@@ -19,11 +19,10 @@ import { LogReader } from '../reading/log-reader.ts';
 import { inSlices } from '../runtime/in-slices.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
-import { readOmissions, writeOmissions, type Omissions } from './omissions.ts';
+import { hasDeletionsAbove } from './deletions.ts';
+import { publishedKey, readOmissions, writeOmissions, type Omissions } from './omissions.ts';
 import { copyOf, Survey } from './states.ts';
 
-/** In the floor's document: written after its first states. */
-const publishedKey = 'published';
 /** A record holds these. */
 const idsAtOnce = 8192;
 
@@ -49,20 +48,24 @@ export class Publisher {
     this.#signal = runtime.jobs.signal;
   }
 
-  /** The log must have the floor's record, and so all that lies below it. */
-  async findDue(floor: Floor, record: Batch): Promise<Due | undefined> {
+  /** The log must have the floor's record, and so all that lies below it. `closesPast`: for a new reading link. */
+  async findDue(floor: Floor, record: Batch, closesPast: boolean): Promise<Due | undefined> {
     const { platform, keys, spaceId } = this.#runtime;
     const { batchLog: log, erasurePort } = this.#replica;
     const branches = [...log.forked.keys()].flatMap(author => log.branchesOf(author));
     if (branches.some(({ name }) => (log.clock.get(name) ?? 0) > (floor.clock.get(name) ?? 0)))
       return { type: 'floor' };
+    if (this.#gate.isSplit(log)) return { type: 'floor' };
     const index = this.#replica.document(floor.hash);
-    if (!index.root.has(publishedKey)) return { type: 'first-states' };
+    if (!index.root.has(publishedKey)) return { type: closesPast ? 'floor' : 'first-states' };
     const ids = await this.#namedBelow(floor, record);
     const omissions = readOmissions(index);
     const { documents } = erasurePort;
     if (this.#survey?.documents !== documents) this.#survey = new Survey(documents, spaceId, keys.storage);
-    if (omissions.size > 0) await inSlices(platform, this.#survey.prepare());
+    if (closesPast && (await hasDeletionsAbove(floor, this.#survey.space, this.#runtime)))
+      return { type: 'floor' };
+    if (closesPast || omissions.size > 0) await inSlices(platform, this.#survey.prepare());
+    if (closesPast && this.#survey.hidesMoreThan(omissions)) return { type: 'floor' };
     const outdated = omissions.size > 0 ? this.#survey.outdated(omissions) : [];
     if (ids.length + outdated.length === 0) return undefined;
     return { type: 'more', ids, documents: new Map(outdated.map(id => [id, omissions.get(id) ?? []])) };

@@ -3,6 +3,7 @@
  * keyed digest of everything that a state leaves out. Once such a thing is back, or was edited, the document
  * is published again.
  */
+import { keys } from '../../base/stored-keys.ts';
 import { assert } from '../../base/assert.ts';
 import type { DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
@@ -10,20 +11,18 @@ import { Documents, type SavedDocuments } from '../../replica/documents/document
 import { readYjs, type Subdocuments } from '../erasure/blank-yjs.ts';
 import { idsIn, mentionsIn } from '../erasure/contents.ts';
 import { filesOfTrash } from '../erasure/files-of-trash.ts';
-import type { Editor } from '../erasure/tidy.ts';
+import { Described } from '../erasure/described.ts';
 import { removedSubdocuments } from '../erasure/yjs-subdocuments.ts';
-import { fileListIdOf } from '../files/list-id.ts';
-import { hideCopies } from './copies.ts';
-import { findHidden, whollyHidden, type Findings, type Hidden } from './hidden.ts';
+import { findHidden, hideCopies, settledIn, whollyHidden, type Findings, type Hidden } from './hidden.ts';
 import { keyedHash, nameOf, type Digest, type Omissions } from './omissions.ts';
 
-type Source = Editor['documents'];
+type Source = Described['documents'];
 
 /** Stands for a document that is hidden as a whole. */
 const whole: Digest = '0'.repeat(16);
 
 interface Entry {
-  /** How many operations the id had then. For the list of files, also which were those of the trash. */
+  /** How many operations the id had then, and what `findHidden` has read of other documents. */
   readonly version: string;
   readonly findings: Findings;
   digests?: readonly Digest[];
@@ -33,8 +32,7 @@ interface Entry {
 
 /** What is hidden in some documents. Each is searched again only after it has changed. */
 export class Survey {
-  readonly #spaceId: SpaceId;
-  readonly #listId: DocumentId;
+  readonly space: Described;
   /** The writers' storage key. */
   readonly #key: Uint8Array;
   readonly #entries = new Map<DocumentId, Entry>();
@@ -42,15 +40,14 @@ export class Survey {
 
   constructor(documents: Source, spaceId: SpaceId, key: Uint8Array) {
     this.documents = documents;
-    this.#spaceId = spaceId;
-    this.#listId = fileListIdOf(spaceId);
+    this.space = new Described(documents, spaceId);
     this.#key = key;
   }
 
   /** For `inSlices`. It makes the other calls quick. */
   *prepare(): Generator<void, void> {
-    const hasFiles = this.documents.document(this.#listId).root.has('files');
-    for (const id of idsIn(this.documents).filter(one => one !== this.#listId)) {
+    const hasFiles = this.documents.document(this.space.listId).root.has(keys.files);
+    for (const id of idsIn(this.documents).filter(one => one !== this.space.listId)) {
       this.#digestsOf(id);
       if (hasFiles) this.#mentionsOf(id);
       yield;
@@ -67,6 +64,16 @@ export class Survey {
         return !omitted.every(digest => digests.has(digest));
       })
       .map(([id]) => id);
+  }
+
+  /** Whether something is hidden now that the published states do not leave out. */
+  hidesMoreThan(omissions: Omissions): boolean {
+    const hidden = this.#whollyHidden();
+    return idsIn(this.documents).some(id => {
+      const names = new Set(omissions.get(id)?.map(nameOf));
+      const digests = hidden.has(id) ? [whole] : this.#digestsOf(id);
+      return digests.some(digest => !names.has(nameOf(digest)));
+    });
   }
 
   /**
@@ -93,7 +100,7 @@ export class Survey {
     }
     const shown = ids.filter(id => omissions.get(id)?.includes(whole) !== true);
     for (const id of shown) {
-      hideCopies(documents, id, this.#spaceId);
+      hideCopies(this.space, id);
       yield;
     }
     for (const one of chosen) one.hide();
@@ -111,10 +118,10 @@ export class Survey {
     const { documents } = this;
     const subdocuments = removedSubdocuments(
       documents,
-      this.#spaceId,
+      this.space.spaceId,
       id => (this.#entryOf(id).subdocuments ??= readYjs(documents.document(id)).subdocuments),
     );
-    const others = whollyHidden(documents, this.#spaceId, id => this.#entryOf(id).findings, this.#mentionsOf);
+    const others = whollyHidden(this.space, id => this.#entryOf(id).findings, this.#mentionsOf);
     return new Set([...others, ...subdocuments]);
   }
 
@@ -124,11 +131,13 @@ export class Survey {
   #entryOf(id: DocumentId): Entry {
     const { documents } = this;
     const operations = sum(documents.document(id).version.values()) + operationsIn(documents.text(id));
-    const files = id === this.#listId ? filesOfTrash(documents, this.#spaceId, this.#mentionsOf) : [];
-    const version = [operations, ...files].join();
+    const files =
+      id === this.space.listId ? filesOfTrash(documents, this.space.spaceId, this.#mentionsOf) : [];
+    const settled = settledIn(this.space, id).map(entry => entry.id.key);
+    const version = [operations, this.space.kindOf(id), ...files, ...settled].join();
     const known = this.#entries.get(id);
     if (known?.version === version) return known;
-    const entry = { version, findings: findHidden(documents, id, this.#spaceId, files) };
+    const entry = { version, findings: findHidden(this.space, id, files) };
     this.#entries.set(id, entry);
     return entry;
   }

@@ -5,6 +5,7 @@
  * in each space. In version 2 it does so with an **anchor**, a signed statement that ties the space to the
  * code (anchor.ts).
  */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import { fromHex, toBase64Url, toHex } from '../../base/bytes.ts';
 import { isWeakKey } from '../../base/weak-keys.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -36,7 +37,12 @@ import { writeSamePerson, fieldsOf } from './same-person.ts';
 import { encryptBox, type BoxCipher } from './encrypted-box.ts';
 
 /** In the catalogue: registrations by `code/device`, pointers by code, and the set of ended codes. */
-const [registrationsMap, pointersMap, endedSet] = ['recovery', 'recoveryPointers', 'recoveryEnded'];
+type Key = StoredKey<'catalogue'>;
+const [registrationsMap, pointersMap, endedSet] = [
+  'recovery',
+  'recoveryPointers',
+  'recoveryEnded',
+] satisfies [Key, Key, Key];
 const renewing = 'renewing recovery codes';
 const renewEveryMs = 2000;
 /** A member leaves a missing pointer to the admins and to the code's own devices for this long. */

@@ -4,6 +4,7 @@
  * shared key that a thief could keep. It travels through that device's inbox on the server and, since a
  * server need not have mailboxes, through the spaces that both devices have.
  */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import { fromHex, toBase64Url, toHex, utf8 } from '../../base/bytes.ts';
 import { catalogueIdOf, firstPageIdOf } from '../../base/ids.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -24,7 +25,7 @@ import { fieldsOf, personsIn } from './same-person.ts';
 import { openBox, encryptBox } from './encrypted-box.ts';
 
 /** In the catalogue, by `recipient/sender`: a digest of the record, and the encrypted copy. */
-const copiesMap = 'personRecords';
+const copiesMap = 'personRecords' satisfies StoredKey<'catalogue'>;
 const checkEveryMs = 1000;
 
 async function encryptRecord({ tools, device, record }: Person, sealingKey: string): Promise<Uint8Array> {

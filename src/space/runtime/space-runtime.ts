@@ -366,14 +366,15 @@ export class SpaceRuntime {
 
   // ── Reopening ─────────────────────────────────────────────────────────────────────────────────────────────
 
-  reopen(reason: ReopenReason): void {
+  /** `isInPlace`: whatever the options say, since nobody can notice it. */
+  reopen(reason: ReopenReason, isInPlace = reason === 'page-restored'): void {
     if (this.#state === 'closed' || this.#mustReopen) return;
     // The pending reopening covers every reason but a newer key.
     if (this.#reopening !== undefined && reason !== 'key-changed') return;
     // The page's return covers every reason.
     if (this.#suspension === 'released' && this.#restoring === undefined) return;
     const isErasing = reason === 'history-erased' || this.locks.erasure?.isAwaited === true;
-    if (!isErasing && reason !== 'page-restored' && !this.#options.reopensInPlace(reason, this.#state)) {
+    if (!isErasing && !isInPlace && !this.#options.reopensInPlace(reason, this.#state)) {
       this.requireReopen();
       return;
     }

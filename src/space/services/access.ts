@@ -82,8 +82,8 @@ export class AccessService implements Locks, Service {
         }),
       trustsLinks: this.#options.trustsLinks === true,
       catchUp: () => this.catchUp?.(),
-      readingLinkMade: () => void this.readers?.hurry(),
-      reopen: () => runtime.reopen('key-changed'),
+      readingLinkMade: () => this.readers?.linkMade(),
+      reopen: isSameKey => runtime.reopen('key-changed', isSameKey),
     }));
     this.erasure = new Erasure(runtime, access, loadMover);
     this.readers = new Readers(runtime, access, loadMover);
@@ -250,6 +250,7 @@ export class AccessService implements Locks, Service {
   /** The driver has a new replica, which has not started yet. */
   resume(): void {
     this.erasure?.resume();
+    this.readers?.resume();
     this.check.forget();
     this.loaded?.resume(this.#runtime.credentials);
   }

@@ -27,11 +27,15 @@ export async function whenDelivered(
   const { driver, locks } = runtime;
   /** Fixed once the edits are in batches, so that later ones do not prolong the wait. */
   let target: { readonly own: ReadonlyVectorClock; readonly all: ReadonlyVectorClock } | undefined;
+  /** Readers' states for the edits in this clock belong to the target (READER9). */
+  let edited: ReadonlyVectorClock | undefined;
   const isDelivered = (): boolean => {
     const { replica } = runtime;
     // A fork renames logs, and an access list may shorten them.
     if (target === undefined || !covers(replica.clock, target.all)) {
       if (replica.isBatching) return false;
+      if (edited === undefined) void locks.readers?.settle();
+      if (locks.readers?.isDueFor((edited ??= new Map(replica.clock)))) return false;
       target = { own: ownPartOf(replica), all: new Map(replica.clock) };
       void mailbox?.sync();
     }

@@ -29,7 +29,8 @@ const letters = { value: 'v', revival: 'r', deleted: 'd', shared: 's' } as const
 /** Any writer can store any tag, and a generation becomes part of a key. */
 const tagPattern = /^[vrds][\w.-]{0,28}$/;
 
-const isNoDeletion = (tag: string | undefined): boolean => tag?.startsWith(letters.deleted) !== true;
+/** @internal */
+export const isNoDeletion = (tag: string | undefined): boolean => tag?.startsWith(letters.deleted) !== true;
 
 /** A call of `getRandomValues` costs a fifth of a write, however few bytes it gives. */
 let unusedRandom = /* @__PURE__ */ new Uint8Array();

@@ -10,6 +10,8 @@ import { nobleCrypto } from '../../base/crypto.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import { kindName, mapCode, registerKind } from '../../crdt/document/kinds.ts';
 import type { Value } from '../../crdt/value.ts';
+import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';
+import { erasedNameOf, isErasedName } from '../../replica/documents/erased-names.ts';
 import { cellOf, type Cell } from './cells.ts';
 
 type Fields = Readonly<Record<string, Value>>;
@@ -36,10 +38,10 @@ export interface Slot {
 
 /** Stored keys that begin with this are not a program's. Never change it. */
 export const reservedPrefix = '\0\0';
-/** A map from the hash of each deleted key that an erasure has removed to its generation. */
-export const erasedKeysKey = `${reservedPrefix}erased`;
+/** Erasures up to version 2.0 wrote each deletion again, into this map and under the hash of its key. */
+const erasedKeysKey = `${reservedPrefix}erased`;
 
-export const hashOfKey = (key: string): string => toHex(nobleCrypto.sha256(utf8(key)).subarray(0, 12));
+const hashOfKey = (key: string): string => toHex(nobleCrypto.sha256(utf8(key)).subarray(0, 12));
 
 export const storedKeyOf = (key: string, generation: string): string =>
   `${reservedPrefix}${generation}:${key}`;
@@ -78,14 +80,22 @@ export function kindsUnder(map: Container | undefined, storedKey: string): strin
   return kinds.length > 1 ? kinds.sort() : kinds;
 }
 
-function erasedCell(map: Container | undefined, key: string): Cell | undefined {
-  const erased = map?.child(erasedKeysKey, mapCode);
-  return erased?.present === true ? cellOf(erased.child(hashOfKey(key), registerKind.code)) : undefined;
+/** An erasure leaves a key's deletion under a hash. As under one name, a value wins over it, and else the latest. */
+function cellUnder(map: Container | undefined, key: string): Cell | undefined {
+  const cell = cellOf(map?.child(key, registerKind.code));
+  if (map === undefined || (cell !== undefined && cell.type !== 'deleted')) return cell;
+  const erased = map.hasErasedKey ? cellOf(map.child(erasedNameOf(key), registerKind.code)) : undefined;
+  if (erased?.type === 'deleted' && erased.stamp)
+    return cell?.stamp && compareHybridTime(cell.stamp, erased.stamp) > 0 ? cell : erased;
+  const rewritten = map.child(erasedKeysKey, mapCode);
+  return (
+    cell ?? (rewritten?.present ? cellOf(rewritten.child(hashOfKey(key), registerKind.code)) : undefined)
+  );
 }
 
 /** @internal */
 export function slotOf({ container, fields }: MapView, key: string): Slot {
-  const cell = cellOf(container?.child(key, registerKind.code)) ?? erasedCell(container, key);
+  const cell = cellUnder(container, key);
   if (cell === undefined)
     return slotAt(container, key, fields && Object.hasOwn(fields, key) ? fields[key] : undefined, cell);
   if (cell.type === 'shared' && kindsUnder(container, key).some(kind => kind < 'register'))
@@ -150,4 +160,18 @@ export function remainingValue(register: Container): Value | undefined {
   if (cell === undefined || !isFields(cell.value)) return cell?.value;
   const container = register.parent?.child(storedKeyOf(register.id.key, cell.generation), mapCode);
   return container === undefined ? cell.value : withoutOverwritten({ container, fields: cell.value });
+}
+
+/**
+ * Whether a `set` or `delete` has pointed away from this container, or it is the cell of a deleted key.
+ * @internal
+ */
+export function isReplaced({ id, parent }: Container): boolean {
+  const key = keyOf(id.key);
+  if (key === undefined) return isErasedName(id.key) && id.kind !== registerKind.code;
+  const slot = slotOf({ container: parent, fields: undefined }, key);
+  if (slot.storedKey === id.key) return false;
+  if (id.key !== key) return true;
+  // Kinds beside an untagged value are not replaced: handles of those kinds may be all that uses them.
+  return slot.cell?.type !== 'shared' && (id.kind !== registerKind.code || slot.kind === undefined);
 }

@@ -15,7 +15,8 @@ type Direction = 'undo' | 'redo';
 
 /** @internal */
 export class UndoStacks {
-  readonly #stacks: Record<Direction, Step[][]> = { undo: [], redo: [] };
+  readonly #generation: () => number;
+  #held: Record<Direction, Step[][]> & { readonly generation?: number } = { undo: [], redo: [] };
   readonly #successors = new Map<string, OpId>();
   /** The steps of the open entry, in the order of the edits. */
   #steps: Step[] = [];
@@ -30,6 +31,21 @@ export class UndoStacks {
   #isRecording = true;
   /** The gesture under way. Its later edits go into `entry`. */
   #gesture: { entry?: Step[] } | undefined;
+
+  /** `generation`: as that of `SpaceDocuments`. */
+  constructor(generation: () => number) {
+    this.#generation = generation;
+  }
+
+  /** An erasure of history empties them, and ends the entry of a gesture. */
+  get #stacks(): Record<Direction, Step[][]> {
+    const generation = this.#generation();
+    if (generation !== this.#held.generation) {
+      this.#held = { undo: [], redo: [], generation };
+      delete this.#gesture?.entry;
+    }
+    return this.#held;
+  }
 
   has(direction: Direction): boolean {
     return this.#stacks[direction].length > 0;

@@ -8,7 +8,7 @@ import type { Space } from '../space.ts';
 import { soon } from '../spaces.testing.ts';
 import { TestNetwork } from '../testing.ts';
 import { PeerloomProvider } from '../yjs.ts';
-import { eraseAndSync, options, secret } from '../erasure/spaces.testing.ts';
+import { eraseAndSync, hasSecret, options, secret } from '../erasure/spaces.testing.ts';
 import { UpdateLog } from './update-log.ts';
 
 let network: TestNetwork;
@@ -45,6 +45,36 @@ test(
           (type): unknown => type.toJSON(),
         ),
       ).toEqual(['é😀awayend', { key: 7 }, [1, 'kept'], '']);
+  },
+);
+
+test(
+  '[ERASE26] a deleted key leaves every disk, and a later or an absent member’s set still lands under it',
+  { ...soon, tags: 'rest' },
+  async () => {
+    const [ana, bo] = [await network.open('Ana', options), await network.open('Bo', options)];
+    const membersOf = (space: Space, clientID: number) => docOf(space, clientID).getMap('members');
+    const [anas, bos] = [membersOf(ana, 5), membersOf(bo, 9)];
+    const keys = [secret, 'by Ana', 'by Bo', 'by Cy'];
+    for (const key of [...keys, 'kept']) anas.set(key, 0);
+    await expect.poll(() => bos.size, soon).toBe(5);
+    await ana.whenDelivered();
+    network.partition(['Bo']);
+    bos.set('by Bo', 1);
+    for (const key of keys) anas.delete(key);
+    await bo.token();
+    await eraseAndSync(network, ana, bo);
+    // As a first entry, his would lose to that of a higher client.
+    const cy = await network.open('Cy', { link: ana.locks.link('edit') ?? '' });
+    const reader = await network.open('Reader', { link: ana.locks.link('read') ?? '' });
+    const [cys, readers] = [membersOf(cy, 1), membersOf(reader, 2)];
+    await expect.poll(() => [cys.size, readers.size], soon).toEqual([2, 2]);
+    anas.set('by Ana', 2);
+    cys.set('by Cy', 3);
+    const all = { kept: 0, 'by Bo': 1, 'by Ana': 2, 'by Cy': 3 };
+    for (const map of [anas, bos, cys, readers]) await expect.poll(() => map.toJSON(), soon).toEqual(all);
+    expect(membersOf(cy, 3).toJSON()).toEqual(all);
+    expect([await hasSecret(cy), await hasSecret(reader)]).toEqual([false, false]);
   },
 );
 
@@ -184,7 +214,7 @@ test('[ERASE24] the items that count as deleted are those that Yjs deletes, afte
     const docs = [1, 2, 3].map(clientID => Object.assign(new Doc(), { clientID }));
     const store = (update: Uint8Array, origin?: unknown): void => {
       if (origin === 'peer') return;
-      log.append(update);
+      log.append(update, []);
       applyUpdate(merged, update);
     };
     for (const doc of docs) doc.on('update', store);

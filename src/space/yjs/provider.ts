@@ -8,7 +8,7 @@ import { ReadOnly } from '../read-only.ts';
 import type { Space } from '../space.ts';
 import type { SpaceStatus } from '../status.ts';
 import { shareAwareness } from './awareness.ts';
-import { roomDocumentOf, roomMap, subdocumentOf } from './names.ts';
+import { roomDocumentOf, roomMap, roomNameKey, subdocumentOf } from './names.ts';
 import { StoredDoc } from './stored-doc.ts';
 import { namedDocumentIdOf } from '../names.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
@@ -178,7 +178,7 @@ export class PeerloomProvider {
     if (this.#isNamed || this.doc.store.clients.size === 0) return;
     try {
       const room = space.document(roomDocumentOf(this.roomName)).map(roomMap);
-      if (!room.has('name')) room.set('name', this.roomName);
+      if (!room.has(roomNameKey)) room.set(roomNameKey, this.roomName);
       this.#isNamed = true;
     } catch (error) {
       // A writer will store it.

@@ -1,6 +1,7 @@
 /** Stores one `Y.Doc` in a document of the space, and each of its subdocuments in another. */
-import { applyUpdate, Doc, encodeStateAsUpdate, mergeUpdates, transact } from 'yjs';
+import { applyUpdate, Doc, encodeStateAsUpdate, mergeUpdates, transact, type Transaction } from 'yjs';
 import type { ChangeEvent, SpaceDocument } from '../space-document.ts';
+import { ErasedKeys, overwrittenIn } from './erased-keys.ts';
 import { UpdateLog, writersIn } from './update-log.ts';
 import { Reader, Writer } from '../../base/codec.ts';
 
@@ -44,6 +45,9 @@ export class StoredDoc {
   readonly #log: UpdateLog;
   readonly #children = new Map<Doc, StoredDoc>();
   readonly #pending: Uint8Array[] = [];
+  /** The keys that those overwrite. */
+  readonly #overwritten = new Set<string>();
+  readonly #erasedKeys: ErasedKeys;
   /** How many entries of the log the cache has merged. */
   #mergedCount = 0;
   #merging: ReturnType<typeof setTimeout> | undefined;
@@ -56,6 +60,8 @@ export class StoredDoc {
     this.#document = document;
     this.#host = host;
     this.#log = new UpdateLog(document);
+    this.#erasedKeys = new ErasedKeys(doc);
+    doc.on('beforeObserverCalls', this.#erasedKeys.follow);
     if (doc.store.clients.size > 0) this.#gatherUnstored();
     doc.on('update', this.#updated);
     doc.on('subdocs', this.#subdocsChanged);
@@ -76,7 +82,8 @@ export class StoredDoc {
     const isUsable = reader.left > 0 && reader.byte() === Number(doc.gc);
     if (isUsable) log.readPositions(reader);
     this.#mergedCount = log.count;
-    this.#apply(doc, [...(isUsable ? [reader.bytes(reader.left)] : []), ...log.readNew()]);
+    const { updates, keys } = log.readNew();
+    this.#apply(doc, { updates: [...(isUsable ? [reader.bytes(reader.left)] : []), ...updates], keys });
   }
 
   #mergeSoon(): void {
@@ -99,8 +106,10 @@ export class StoredDoc {
 
   flush(): void {
     if (this.#pending.length === 0) return;
+    const keys = [...this.#overwritten];
+    this.#overwritten.clear();
     try {
-      this.#log.append(merge(this.#pending.splice(0)));
+      this.#log.append(merge(this.#pending.splice(0)), keys);
       this.#mergeSoon();
     } catch (error) {
       this.#host.failed(error);
@@ -108,6 +117,7 @@ export class StoredDoc {
   }
 
   close(): void {
+    this.#doc.off('beforeObserverCalls', this.#erasedKeys.follow);
     this.#doc.off('update', this.#updated);
     this.#doc.off('subdocs', this.#subdocsChanged);
     this.#unsubscribe?.();
@@ -117,10 +127,12 @@ export class StoredDoc {
     for (const child of this.#children.values()) child.close();
   }
 
-  readonly #updated = (update: Uint8Array, origin: unknown): void => {
+  readonly #updated = (update: Uint8Array, origin: unknown, _: Doc, transaction: Transaction): void => {
     // A program may have given a subdocument a provider of its own.
     const isStored = this.#doc._item === null ? origin === this.#host.origin : this.#host.isProvider(origin);
-    if (!isStored && this.#pending.push(update) === 1) this.#host.edited(this);
+    if (isStored) return;
+    for (const key of overwrittenIn(transaction)) this.#overwritten.add(key);
+    if (this.#pending.push(update) === 1) this.#host.edited(this);
   };
 
   readonly #subdocsChanged = ({
@@ -165,13 +177,15 @@ export class StoredDoc {
     this.#mergeSoon();
   }
 
-  #apply(doc: Doc, updates: readonly Uint8Array[]): void {
+  #apply(doc: Doc, { updates, keys }: ReturnType<UpdateLog['readNew']>): void {
+    const erasedKeys = doc === this.#doc ? this.#erasedKeys : new ErasedKeys(doc);
+    erasedKeys.learn(keys);
     if (updates.length === 0) return;
     const { origin } = this.#host;
     const applyAll = (): void => {
       for (const update of updates)
         try {
-          applyUpdate(doc, update, origin);
+          applyUpdate(doc, erasedKeys.restore(update), origin);
         } catch (cause) {
           const error = new Error('a stored Yjs update is malformed, and was skipped', { cause });
           if (doc === this.#doc) queueMicrotask(() => this.#host.failed(error));

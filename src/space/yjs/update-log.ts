@@ -7,11 +7,14 @@ import { concatBytes, toBase64Url } from '../../base/bytes.ts';
 import { decode, Writer, type Reader } from '../../base/codec.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { ChangeEvent, SpaceDocument } from '../space-document.ts';
+import { updatesMap } from './names.ts';
 
 /** Well below the 400 KiB of a transaction. */
 const partBytesMax = 256 * 1024;
 /** Times saturate here, so that a wrong one cannot make later ones unwritable. */
 const timeMax = 2 ** 40;
+/** One entry names these. */
+const keysAtOnce = 256;
 
 interface Position {
   count: number;
@@ -75,37 +78,45 @@ export class UpdateLog {
 
   /** Whether entries that were read or written here are gone. */
   hasShrunk(writers = [...this.#positions.keys()]): boolean {
-    const lists = this.#document.map('updates');
+    const lists = this.#document.map(updatesMap);
     return writers.some(writer => lists.list(writer).length < this.#positionOf(writer).count);
   }
 
-  append(update: Uint8Array): void {
+  /** `keys`: those that it overwrites (erased-keys.ts). */
+  append(update: Uint8Array, keys: readonly string[]): void {
+    for (let at = 0; at < keys.length; at += keysAtOnce) this.#push(keys.slice(at, at + keysAtOnce));
     this.#time = Math.min(timeMax, this.#time + 1);
     for (let at = 0; at < update.length; at += partBytesMax) {
       const head = 2 * this.#time + Number(at + partBytesMax < update.length);
       const entry = new Writer().varUint(head).bytes(update.subarray(at, at + partBytesMax));
-      // Counted first, because subscribers run before `push` returns.
-      const position = this.#positionOf(this.#writer);
-      position.count++;
-      try {
-        this.#document.map('updates').list(this.#writer).push(entry.finish());
-        this.#count++;
-      } catch (error) {
-        position.count--;
-        throw error;
-      }
+      this.#push(entry.finish());
+    }
+  }
+  #push(entry: Uint8Array | string[]): void {
+    // Counted first, because subscribers run before `push` returns.
+    const position = this.#positionOf(this.#writer);
+    position.count++;
+    try {
+      this.#document.map(updatesMap).list(this.#writer).push(entry);
+      this.#count++;
+    } catch (error) {
+      position.count--;
+      throw error;
     }
   }
 
-  /** The complete updates that others have added since the last call, in causal order. */
-  readNew(writers?: readonly string[]): Uint8Array[] {
-    const lists = this.#document.map('updates');
+  /** The complete updates that others have added since the last call, in causal order, and the keys that they name. */
+  readNew(writers?: readonly string[]): { updates: Uint8Array[]; keys: string[] } {
+    const keys: string[] = [];
+    const lists = this.#document.map(updatesMap);
     const updates: { time: number; bytes: Uint8Array }[] = [];
     for (const writer of writers ?? lists.keys()) {
       const [list, position] = [lists.list(writer), this.#positionOf(writer)];
       for (const { length } = list; position.count < length; position.count++) {
         this.#count++;
-        const part = readPart(list.get(position.count));
+        const entry = list.get(position.count);
+        if (Array.isArray(entry)) keys.push(...entry.filter(key => typeof key === 'string'));
+        const part = readPart(entry);
         if (part === undefined) continue;
         position.parts.push(part.bytes);
         if (!part.isLast) continue;
@@ -114,7 +125,7 @@ export class UpdateLog {
         this.#time = Math.max(this.#time, part.time);
       }
     }
-    return updates.sort((a, b) => a.time - b.time).map(({ bytes }) => bytes);
+    return { updates: updates.sort((a, b) => a.time - b.time).map(({ bytes }) => bytes), keys };
   }
 
   #positionOf(writer: string): Position {

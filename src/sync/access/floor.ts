@@ -1,5 +1,5 @@
 /**
- * The **floor** of an access list: where each log ended when its reading link was made. Readers get no batch
+ * The **floor** of an access list: where each log ended when its reading link last closed the past. Readers get no batch
  * from below it. Their logs begin there, and their documents begin as **states** without deleted content
  * (src/space/readers/SPEC.md). docs/protocols/floor.md has the bytes.
  */
@@ -98,8 +98,41 @@ export class Floors {
   /** By floor: the ids that writers have added. */
   readonly #named = new Map<DocumentId, BatchId[]>();
 
+  /** The floors that reach above the one in force somewhere. */
+  #rivals: Floor[] = [];
+  /** By floor and log: the last batch with that floor's record or states, unless the floor in force covers it. */
+  readonly #publications = new Map<string, Numbered & { readonly floor: DocumentId }>();
+
   constructor(crypto: Crypto) {
     this.#crypto = crypto;
+  }
+
+  /** This batch has states of `floor`. */
+  notePublication(floor: DocumentId, { replicaId, sequence }: Numbered): void {
+    const key = floor + replicaId;
+    if (
+      this.inForce?.covers({ replicaId, sequence }) !== true &&
+      sequence >= (this.#publications.get(key)?.sequence ?? 0)
+    )
+      this.#publications.set(key, { floor, replicaId, sequence });
+  }
+
+  /**
+   * Whether a log with this clock has something above the floor in force that lies below another, or that was
+   * published for another. Either may hold what one of their signers had deleted (READER8).
+   */
+  isSplitAt(clock: ReadonlyVectorClock): boolean {
+    const { inForce } = this;
+    const has = ({ replicaId, sequence }: Numbered): boolean =>
+      sequence >= 0 &&
+      sequence < (clock.get(replicaId) ?? 0) &&
+      inForce?.covers({ replicaId, sequence }) === false;
+    for (const one of this.#publications.values()) if (one.floor !== inForce?.hash && has(one)) return true;
+    return this.#rivals.some(({ fields }) =>
+      fields.logs.some(({ name, count }) =>
+        has({ replicaId: name, sequence: Math.min(count, clock.get(name) ?? 0) - 1 }),
+      ),
+    );
   }
 
   add(record: AccessRecord): void {
@@ -111,7 +144,7 @@ export class Floors {
     for (const id of this.#named.get(record.floor) ?? []) this.inForce.ids.add(id);
   }
 
-  #addPiece({ floor: hash, piece, pieces, bytes }: Extract<AccessRecord, { type: 'floor' }>): void {
+  #addPiece({ floor: hash, piece, pieces, bytes, batch }: Extract<AccessRecord, { type: 'floor' }>): void {
     const found = this.#pieces.get(hash) ?? new Map<number, Uint8Array>();
     this.#pieces.set(hash, found.set(piece, bytes));
     if (found.size !== pieces) return;
@@ -120,6 +153,14 @@ export class Floors {
     if (fields === undefined) return;
     const floor = new Floor(hash, fields);
     const { size = -1, hash: other = '' } = this.inForce ?? {};
-    if (floor.size > size || (floor.size === size && hash < other)) this.inForce = floor;
+    const all = [...this.#rivals, floor].concat(this.inForce ?? []);
+    const inForce =
+      floor.size > size || (floor.size === size && hash < other) ? floor : (this.inForce as Floor);
+    this.inForce = inForce;
+    this.#rivals = all.filter(({ fields: { logs } }) =>
+      logs.some(({ name, count }) => !inForce.covers({ replicaId: name, sequence: count - 1 })),
+    );
+    this.notePublication(hash, batch);
+    for (const [key, one] of this.#publications) if (inForce.covers(one)) this.#publications.delete(key);
   }
 }

@@ -11,7 +11,7 @@ import { documentEngine } from '../../replica/documents/document-engine.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { documentSection, textSection, type Batch } from '../../sync/batch.ts';
 import { cardCommentsMap } from '../model/card-comments.ts';
-import { derivedNodeKeys, meaningOf, sectionsOf } from './personal-edits.ts';
+import { isDerivedNodeKey, meaningOf, sectionsOf } from './personal-edits.ts';
 import type { SpaceLayout, Subject } from './space-layout.ts';
 
 export type Action = 'changed' | 'created' | 'renamed' | 'moved' | 'deleted' | 'restored' | 'emptied';
@@ -54,7 +54,7 @@ function detailOfNode(op: TreeOp): Detail[] {
   const key = keyOf(op.node);
   if (op.type === 'move')
     return [op.parent === 'trash' ? { type: 'deleted', key } : { type: 'moved', key, to: op.parent }];
-  return derivedNodeKeys.has(op.key) ? [] : [{ type: 'set', key, field: op.key, value: op.value }];
+  return isDerivedNodeKey(op.key) ? [] : [{ type: 'set', key, field: op.key, value: op.value }];
 }
 
 function detailsOf({ container, ops }: EditEntry, meaning: ReturnType<typeof meaningOf>): Detail[] {

@@ -66,7 +66,10 @@ function restore(document: Document, kept: Guest, present: Guest): void {
       kept.requests.map(({ item, since }) => [sinceOf(item), kept.questionReplies?.[since] ?? noReply]),
     ),
   };
-  const hash = toHex(nobleCrypto.sha256(utf8(contentOf(answer))).subarray(0, 8));
+  // Readers get the hash, and could test guesses at a reply against it.
+  const hash = toHex(
+    nobleCrypto.sha256(utf8(contentOf({ ...answer, questionReplies: undefined }))).subarray(0, 8),
+  );
   storeAnswer(
     document,
     { id: kept.id, answer, hash },

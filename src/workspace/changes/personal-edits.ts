@@ -1,25 +1,16 @@
 /** Which edits in the log are a person's own doing (WHO3). docs/protocols/app-documents.md has the paths. */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
-import type { DocumentKind } from '../../base/document-kinds.ts';
+import { knownKinds } from '../../base/document-kinds.ts';
+import { describeNodeKey, isBelow, keys, pathsOf } from '../../base/stored-keys.ts';
+import type { Document } from '../../crdt/document/document.ts';
 import type { EditEntry } from '../../crdt/document/messages.ts';
 import type { MVSetOp } from '../../crdt/registers/messages.ts';
 import type { Value } from '../../crdt/value.ts';
-import { sheetTree } from '../../services/bookings/booking-sheet.ts';
-import {
-  closingKey,
-  sharedLaterQuestionKey,
-  sharedQuestionKey,
-  wordingsKey,
-} from '../../services/bookings/sign-up.ts';
 import { isAutomatic } from '../../replica/documents/automatic-edits.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { guestIn, type Guest } from '../../services/guest-links/records.ts';
 import type { Batch, Section } from '../../sync/batch.ts';
 import { carriedSection } from '../../sync/access/carried.ts';
-import { boardTree } from '../model/board.ts';
-import { cardCommentsMap } from '../model/card-comments.ts';
-import { foldersTree } from '../model/folders.ts';
-import { pollTree } from '../model/poll.ts';
 
 export interface LoggedSection extends Section {
   readonly firstCounter: number;
@@ -54,48 +45,21 @@ export type Irreversible =
   | 'added-file'
   | 'file';
 
-interface KindKeys {
-  /** The top-level keys that people edit. Edits under any other key are neither listed nor undone. */
-  readonly content: readonly string[];
-  /** The tree whose nodes people vote for or book. */
-  readonly choices?: string;
-}
-
-const keysByKind: Readonly<Record<DocumentKind, KindKeys>> = {
-  page: { content: ['comments', 'versions'] },
-  board: { content: [boardTree, 'tags', 'people', cardCommentsMap] },
-  poll: { content: [pollTree, 'by', 'several', 'description', 'closed', 'winner'], choices: pollTree },
-  bookings: {
-    content: [
-      sheetTree,
-      'limit',
-      'offlineSignUp',
-      'question',
-      sharedQuestionKey,
-      sharedLaterQuestionKey,
-      wordingsKey,
-      closingKey,
-    ],
-    choices: sheetTree,
-  },
-};
+/** A document's kind is not known while the log is read, so the tables of all kinds count. */
+const described = [...knownKinds, 'catalogue' as const].flatMap(pathsOf);
+const personalPaths = described.filter(({ isPersonal }) => isPersonal).map(({ path }) => path);
 
 export const isChoiceTree = (name: string): boolean =>
-  Object.values(keysByKind).some(({ choices }) => choices === name);
-
-const contentKeys = new Set([
-  ...['name', 'order', foldersTree],
-  ...Object.values(keysByKind).flatMap(({ content }) => content),
-]);
-const entryFields = new Set(['kind', 'title', 'folder', 'removed', 'purged']);
+  described.some(({ hasChoices, path }) => hasChoices && path[0] === name);
 
 /** The answer that a member has entered for a guest with these operations at this path under `guests`. */
 export function enteredIn(
   [, id = '', revision]: readonly string[],
   ops: EditEntry['ops'],
+  document?: Document,
 ): Guest | undefined {
   const stamped = revision === undefined ? undefined : (ops.at(-1) as MVSetOp | undefined)?.value;
-  const guest = Array.isArray(stamped) ? guestIn(id as DeviceId, stamped[2] as Value) : undefined;
+  const guest = Array.isArray(stamped) ? guestIn(id as DeviceId, stamped[2] as Value, document) : undefined;
   return guest?.enteredBy === undefined ? undefined : guest;
 }
 
@@ -111,46 +75,37 @@ export function meaningOf(
 ): 'content' | 'entered' | Irreversible | undefined {
   const [top = '', key = '', field = ''] = path;
   switch (top) {
-    case 'documents':
-      return entryFields.has(field) ? 'content' : undefined;
-    case 'ballots':
-    case 'replies':
+    case keys.ballots:
+    case keys.replies:
       return isGuestId(key) ? undefined : 'content';
-    case 'guestLinks':
+    case keys.guestLinks:
       if (field === 'link') return 'new-guest-link';
       return field === 'ended' ? 'guest-link' : undefined;
-    case 'guests':
+    case keys.guests:
       if (field.endsWith('removed')) return 'guest-answer';
       return enteredIn(path, ops) && 'entered';
-    case 'counts':
+    case keys.counts:
       return 'tally';
-    case 'wishes':
+    case keys.wishes:
       if (field === 'cancelledFor') return 'cancelled-booking';
       if (!devices.some(device => key.startsWith(device)))
         return field === 'release' && !isGuestId(key.slice(0, 32)) ? 'cancelled-booking' : undefined;
       if (field === 'withdrawn') return 'cancelled-booking';
       return field === 'who' ? 'booking' : undefined;
-    case 'waiting':
+    case keys.waiting:
       return field === 'cancelledFor' ? 'cancelled-booking' : undefined;
     // In a sheet, a map of this name holds the Raft group's answers.
-    case pollTree:
+    case keys.answers:
       return path.length === 1 ? 'content' : undefined;
     // In the list of files.
-    case 'deleted':
+    case keys.deleted:
       return 'content';
-    case 'files':
+    case keys.files:
       return 'added-file';
     default:
-      return contentKeys.has(top) ? 'content' : undefined;
+      return personalPaths.some(pattern => isBelow(path, pattern)) ? 'content' : undefined;
   }
 }
 
-/** Values of a tree node that describe its deletion, or copy its note. */
-export const derivedNodeKeys: ReadonlySet<string> = new Set([
-  'by',
-  'was',
-  'deleter',
-  'from',
-  'wasMoved',
-  'note',
-]);
+/** A value of a tree node that describes its deletion, or copies its note. */
+export const isDerivedNodeKey = (key: string): boolean => describeNodeKey(key).isDerived === true;

@@ -218,7 +218,7 @@ export class LogReplay {
       const guests = this.entered.get(documentId) ?? new Map<DeviceId, EnteredReplay>();
       const replay = guests.get(id) ?? new EnteredReplay();
       this.entered.set(documentId, guests.set(id, replay));
-      replay.replay(enteredIn(path, ops), origin);
+      replay.replay(enteredIn(path, ops, this.#scratch.document(documentId)), origin);
       return true;
     }
     const replay = meaning === 'guest-answer' ? this.entered.get(documentId)?.get(id) : undefined;

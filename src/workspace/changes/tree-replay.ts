@@ -8,7 +8,7 @@ import type { Parent, TreeOp } from '../../crdt/tree/messages.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
 import type { Value } from '../../crdt/value.ts';
 import { isUndone, type Origin } from './origins.ts';
-import { derivedNodeKeys } from './personal-edits.ts';
+import { isDerivedNodeKey } from './personal-edits.ts';
 import { ValueHistory } from './value-history.ts';
 import { scratchContext } from './value-replays.ts';
 
@@ -46,7 +46,7 @@ export class TreeReplay {
       isUndone(origin) && op.type !== 'create' ? { ...op, node: this.#placeholder } : op,
     ]);
     assert(applied.ok, 'a tree accepts what its document has accepted');
-    if (op.type === 'set' && derivedNodeKeys.has(op.key)) return;
+    if (op.type === 'set' && isDerivedNodeKey(op.key)) return;
     if (op.type === 'set' && op.key === 'title')
       this.titles.set(opKey(id), (this.titles.get(opKey(id)) ?? new Set<Value | undefined>()).add(op.value));
     if (isUndone(origin)) this.#replayUndone(id, op, origin);

@@ -8,6 +8,7 @@
  * Deleting moves a node to the trash, so the cards of a deleted column go with it, unless someone moved them
  * out at the same time. A card's note is a text of its own (`notes.ts`).
  */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -18,7 +19,7 @@ import { noteLengthMax } from './notes.ts';
 import { cardCommentsMap, readComments, type CardComment } from './card-comments.ts';
 import { cardValueEntries, readCardValues, type CardValueKey, type CardValues } from './card-values.ts';
 
-export const boardTree = 'board';
+export const boardTree = 'board' satisfies StoredKey<'board'>;
 /** All tags of a card, as one line with commas. */
 export const tagsLengthMax = 2000;
 export const defaultColumns = ['To do', 'Doing', 'Done'] as const;

@@ -1,4 +1,5 @@
 /** The comments of a card: a list under the card's key, so concurrent comments are all kept. */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import { truncate } from '../../base/shorten.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -9,7 +10,7 @@ import type { Edit } from './edits.ts';
 
 /** In UTF-16 units. */
 export const cardCommentLengthMax = 4000;
-export const cardCommentsMap = 'card-comments';
+export const cardCommentsMap = 'card-comments' satisfies StoredKey<'board'>;
 
 export interface CardComment {
   readonly by: StoredPerson;

@@ -9,7 +9,7 @@ import { utf8 } from '../../base/bytes.ts';
 import { isGuestId, isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
-import { readGuestLinks } from '../../services/guest-links/links.ts';
+import { hasSecret, readGuestLinks } from '../../services/guest-links/links.ts';
 import { descriptionOf } from './description.ts';
 import { encodePerson, type Directory, type PersonRef } from './people.ts';
 import { setMember, together, type Edit, setValue } from './edits.ts';
@@ -138,7 +138,7 @@ const signatureOf = ({ replies: given }: Respondent): string =>
 
 /** Whether guests' answers to this poll may wait on the server. */
 export const hasInbox = (catalogue: Document, documentId: DocumentId): boolean =>
-  readGuestLinks(catalogue).some(link => link.documentId === documentId && link.secret !== undefined);
+  readGuestLinks(catalogue).some(link => link.documentId === documentId && hasSecret(link, catalogue));
 
 /** In a closing: the winner is chosen once the guests' last answers are in. */
 const awaitsGuestsMark = 'guests';

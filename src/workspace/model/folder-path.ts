@@ -1,11 +1,12 @@
 /** Where one document is among the folders, without listing them all (folders.ts). */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { parseOpId } from '../../crdt/parse-op-id.ts';
 
-export const foldersTree = 'folders';
+export const foldersTree = 'folders' satisfies StoredKey<'catalogue'>;
 
 export interface Folder {
   readonly id: OpId;

@@ -3,6 +3,7 @@
  * (`src/replica/raft-group/persons.ts`). They go into the catalogue (the document that lists a space's
  * contents), so no third device has to be online, and into the Raft group's store, which orders them.
  */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import { fromHex, toHex } from '../../base/bytes.ts';
 import { deviceIdOf, type DeviceId, type SpaceId } from '../../base/ids.ts';
 import type { Command, Comparison, RaftGroupClient, Operation } from '../../replica/raft-group/client.ts';
@@ -29,7 +30,7 @@ import { statementsIn } from '../../space/persons/person-copies.ts';
 import type { Values } from './session.ts';
 
 /** In the catalogue, by the statement's key: a question with its asker's signature, or false once declined. */
-const questionsMap = 'personQuestions';
+const questionsMap = 'personQuestions' satisfies StoredKey<'catalogue'>;
 
 export interface Signer {
   readonly spaceId: SpaceId;

@@ -8,6 +8,7 @@
  * counters (PN-Counter). Answers are nodes of a tree, because they have an order, and because their names may
  * change.
  */
+import type { StoredKey } from '../../base/stored-keys.ts';
 import { isId, type DeviceId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -29,7 +30,7 @@ import { cleanTitle, keyOf } from '../../base/values.ts';
 import { decodePerson, Directory, encodePerson, type PersonRef } from './people.ts';
 import { nodeOf, setMember, together, type Edit } from './edits.ts';
 
-export const pollTree = 'answers';
+export const pollTree = 'answers' satisfies StoredKey<'poll'>;
 
 export interface Answer {
   readonly id: OpId;

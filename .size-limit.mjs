@@ -35,13 +35,13 @@ async function ofExport(library, name, kB) {
 }
 
 export default [
-  ofApp('first editable page', firstPage, 373),
-  ofApp('offline copy', offlineCopy, 2028),
-  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 291),
+  ofApp('first editable page', firstPage, 375),
+  ofApp('offline copy', offlineCopy, 2035),
+  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 296),
   ...catalogues.map(file => ofApp(file, [file], 48)),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),
-  await ofExport('space', 'openSpace', 214),
+  await ofExport('space', 'openSpace', 217),
   await ofExport('crdt', 'GCounter', 5),
   await ofExport('consensus', 'FencedResource', 5),
   await ofExport('replication', 'quorumPresets', 5),

@@ -406,8 +406,8 @@ test.concurrent('[PEER7] each kind of link is refused where the other belongs, a
 });
 
 test.each([
-  [3, 'must-update'],
-  [1, 'vault-outdated'],
+  [4, 'must-update'],
+  [2, 'vault-outdated'],
 ])('[VAULT15] a visit to a vault of version %i fails as %s', async (version, reason) => {
   const key = generateKey();
   const room = { ...newSpace(), ...roomKeysOf(nobleCrypto, key) };

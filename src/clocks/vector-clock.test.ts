@@ -138,3 +138,9 @@ test('[CLK16] timestamps compare as their events are related by happened-before'
     }),
   );
 });
+
+test('swapped or missing arguments of a rule throw', () => {
+  const clock = new Map([['a', 1]]);
+  expect(() => VectorClock.receive(clock, clock as never, 'b' as never)).toThrow('is a Map');
+  expect(() => VectorClock.event(clock, undefined as never)).toThrow('name or number');
+});

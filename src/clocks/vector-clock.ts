@@ -20,6 +20,11 @@ export type VectorClock = Map<ReplicaId, number>;
 /** How one event relates to another. `before`: it happened before the other. */
 export type CausalOrder = 'before' | 'after' | 'equal' | 'concurrent';
 
+function checkClocks(...clocks: unknown[]): void {
+  if (!clocks.every(clock => clock instanceof Map))
+    throw new TypeError('A vector clock is a Map from each process to its count.');
+}
+
 /**
  * The rules of vector clocks. A process starts with an empty `Map`. Each rule returns its next clock, which
  * is the timestamp of that event, and changes no argument.
@@ -37,21 +42,30 @@ export type CausalOrder = 'before' | 'after' | 'equal' | 'concurrent';
  */
 export const VectorClock = {
   /** A local event raises the process's own entry. */
-  event<Id>(clock: ReadonlyMap<Id, number>, own: Id): Map<Id, number> {
+  event<Id extends string | number>(clock: ReadonlyMap<Id, number>, own: Id): Map<Id, number> {
+    checkClocks(clock);
+    if (typeof own !== 'string' && typeof own !== 'number')
+      throw new TypeError('The second argument is the name or number of the process.');
     return new Map(clock).set(own, (clock.get(own) ?? 0) + 1);
   },
   /** Sending is an event. The message carries the result. */
-  send<Id>(clock: ReadonlyMap<Id, number>, own: Id): Map<Id, number> {
+  send<Id extends string | number>(clock: ReadonlyMap<Id, number>, own: Id): Map<Id, number> {
     return VectorClock.event(clock, own);
   },
   /** Receiving takes the maximum of each entry with the message's timestamp, and is an event. */
-  receive<Id>(clock: ReadonlyMap<Id, number>, own: Id, sent: ReadonlyMap<Id, number>): Map<Id, number> {
+  receive<Id extends string | number>(
+    clock: ReadonlyMap<Id, number>,
+    own: Id,
+    sent: ReadonlyMap<Id, number>,
+  ): Map<Id, number> {
+    checkClocks(clock, sent);
     const merged = new Map(clock);
     for (const [id, count] of sent) merged.set(id, Math.max(count, clock.get(id) ?? 0));
     return VectorClock.event(merged, own);
   },
   /** How the event stamped `a` relates to that stamped `b`. A missing entry is 0. */
   compare<Id>(a: ReadonlyMap<Id, number>, b: ReadonlyMap<Id, number>): CausalOrder {
+    checkClocks(a, b);
     const isAhead = (one: typeof a, other: typeof a): boolean =>
       [...one].some(([id, count]) => count > (other.get(id) ?? 0));
     if (isAhead(a, b)) return isAhead(b, a) ? 'concurrent' : 'after';

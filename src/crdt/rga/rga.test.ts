@@ -75,3 +75,9 @@ test.each([
   ana.apply(type(bo, '123'));
   expect(ana.toArray()).toEqual(merged.split(''));
 });
+
+test('[RGA3] two replicas with one id are noticed', () => {
+  const [one, twin] = [create('a'), create('a')];
+  one.localInsert(0, ['x']);
+  expect(one.apply(twin.localInsert(0, ['y']))).toMatchObject({ ok: false });
+});

@@ -10,10 +10,11 @@
  * Departures: timestamps are Lamport times, where Roh et al. derive theirs from vector clocks, and their update
  * operation is left out. Elements are in a plain array, without the paper's hash table, so an edit takes linear time.
  */
+import { checkType } from '../../base/arguments.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { compareLamportTime, LamportClock, type LamportTime } from '../../clocks/lamport-clock.ts';
 import { counterMax } from '../../base/limits.ts';
-import { immutable, storable, type Value } from '../value.ts';
+import { immutable, storable, valueKey, type Value } from '../value.ts';
 
 /** An element's timestamp is its id. `after` is null at the start of the list. */
 export type RGAOp =
@@ -41,6 +42,7 @@ export class RGA {
 
   /** After a restart, apply the replica's earlier operations before it edits. */
   constructor(replicaId: ReplicaId) {
+    checkType('replicaId', replicaId, 'string');
     this.#clock = new LamportClock(replicaId);
   }
 
@@ -58,6 +60,8 @@ export class RGA {
   /** Inserts here, and returns the operations for the other replicas. */
   localInsert(index: number, values: readonly Value[]): readonly RGAOp[] {
     this.#checkRange(index, 0);
+    if (!Array.isArray(values as unknown))
+      throw new TypeError('localInsert(index, values) takes an array of values');
     let after = this.idAt(index - 1) ?? null;
     return values.map(storable).map(value => {
       const op: RGAOp = { type: 'insert', id: this.#clock.tick(), after, value };
@@ -76,7 +80,7 @@ export class RGA {
 
   /** Applies all or none, and skips what is already here. An operation ahead of its cause is refused. */
   apply(ops: readonly RGAOp[]): { readonly ok: true } | { readonly ok: false; readonly reason: string } {
-    const known = new Set(this.#elements.map(({ id }) => keyOf(id)));
+    const known = new Map(this.#elements.map(({ id, value }) => [keyOf(id), value]));
     for (const op of ops) {
       const cause = op.type === 'insert' ? op.after : op.id;
       if (cause !== null && !known.has(keyOf(cause)))
@@ -85,7 +89,10 @@ export class RGA {
       // Each tick is an insert, so no honest time is far ahead. One near the limit would leave the clock none.
       if (!Number.isInteger(op.id.time) || op.id.time <= (cause?.time ?? 0) || op.id.time > counterMax / 2)
         return { ok: false, reason: 'a timestamp that is out of range, or not later than its cause' };
-      known.add(keyOf(op.id));
+      const same = known.get(keyOf(op.id));
+      if (same !== undefined && valueKey(same) !== valueKey(op.value))
+        return { ok: false, reason: 'another value under a known timestamp: two replicas have one id' };
+      known.set(keyOf(op.id), op.value);
     }
     for (const op of ops) this.#integrate(op);
     return { ok: true };

@@ -6,6 +6,8 @@
  *
  * Departure: entries are keyed by name, where the paper has a vector of fixed length.
  */
+import { checkType } from '../../base/arguments.ts';
+import { checkState } from './check-state.ts';
 
 /** By replica: how much it has counted. Plain data, which JSON can carry. */
 export type GCounterState = Readonly<Record<string, number>>;
@@ -15,7 +17,11 @@ export interface PNCounterState {
   readonly n: GCounterState;
 }
 
+const isPlainObject = (value: unknown): boolean =>
+  value instanceof Object && Object.getPrototypeOf(value) === Object.prototype;
+
 function checkCount(count: number): void {
+  checkType('a count', count, 'number');
   if (!Number.isSafeInteger(count) || count < 0)
     throw new RangeError(`a count is a whole number from 0 up; got ${String(count)}`);
 }
@@ -27,6 +33,7 @@ export class StateGCounter {
 
   /** `replica`: a name that no other replica has. After a restart, merge the stored state before counting. */
   constructor(replica: string) {
+    checkType('replica', replica, 'string');
     this.#replica = replica;
   }
 
@@ -44,6 +51,7 @@ export class StateGCounter {
   }
   /** Takes the maximum of each entry. */
   merge(state: GCounterState): void {
+    checkState(isPlainObject(state));
     Object.values(state).forEach(checkCount);
     for (const [replica, count] of Object.entries(state))
       if (count > (this.#counts.get(replica) ?? 0)) this.#counts.set(replica, count);
@@ -76,7 +84,9 @@ export class StatePNCounter {
     this.#n.increment(by);
   }
   /** Merges both G-Counters. */
-  merge({ p, n }: PNCounterState): void {
+  merge(state: PNCounterState): void {
+    const { p, n } = state;
+    checkState([p, n].every(isPlainObject));
     Object.values(n).forEach(checkCount);
     this.#p.merge(p);
     this.#n.merge(n);

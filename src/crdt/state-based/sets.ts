@@ -6,7 +6,9 @@
  * Section 3.3.5 gives the OR-Set only by operations. This is its plain state-based form, whose tombstones
  * stay for ever. `sets/or-set.ts` needs none.
  */
+import { checkType } from '../../base/arguments.ts';
 import { immutable, storable, valueKey, type Value } from '../value.ts';
+import { checkState } from './check-state.ts';
 
 /** What was added, and what was removed. */
 export interface TwoPhaseSetState {
@@ -25,6 +27,10 @@ export interface ORSetState {
 export class StateGSet {
   readonly #values = new Map<string, Value>();
 
+  constructor(values: readonly Value[] = []) {
+    this.merge(values);
+  }
+
   /** A copy, to send or to store: the values. */
   get state(): readonly Value[] {
     return this.values();
@@ -42,6 +48,7 @@ export class StateGSet {
   }
   /** Takes the union. */
   merge(state: readonly Value[]): void {
+    checkState(Array.isArray(state));
     for (const value of state.map(storable)) this.#values.set(valueKey(value), value);
   }
 }
@@ -72,6 +79,7 @@ export class StateTwoPhaseSet {
   }
   /** Takes the union of the additions, and that of the removals. */
   merge({ added, removed }: TwoPhaseSetState): void {
+    checkState([added, removed].every(Array.isArray));
     this.#added.merge(added);
     this.#removed.merge(removed);
   }
@@ -84,6 +92,7 @@ export class StateORSet {
 
   /** `replica`: a name that no other replica has. After a restart, merge the stored state before adding. */
   constructor(replica: string) {
+    checkType('replica', replica, 'string');
     this.#replica = replica;
   }
 
@@ -96,9 +105,7 @@ export class StateORSet {
   }
   /** In an order that is the same at every replica. */
   values(): Value[] {
-    const values = new StateGSet();
-    values.merge(this.#present().map(([value]) => value));
-    return values.values();
+    return new StateGSet(this.#present().map(([value]) => value)).values();
   }
 
   add(value: Value): void {

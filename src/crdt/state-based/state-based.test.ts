@@ -128,3 +128,14 @@ describe('OR-Set', () => {
       ),
   });
 });
+
+test.each([StateGCounter, StatePNCounter, StateGSet, StateTwoPhaseSet, StateORSet])(
+  '[STATE2] a replica in place of its state is refused (%#)',
+  Kind => {
+    const create = () => Reflect.construct(Kind, Kind === StateGSet ? [] : ['a']) as StateGCounter;
+    expect(() => create().merge(create() as never)).toThrow('takes the `state`');
+  },
+);
+test.each([StateGCounter, StatePNCounter, StateORSet])('[STATE2] a replica needs a name (%#)', Kind => {
+  expect(() => new Kind(undefined as never)).toThrow('replica must be of type string');
+});

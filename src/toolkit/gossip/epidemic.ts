@@ -7,6 +7,7 @@
  * stops spreading what others already know. Departures: the paper calls one peer in a round, and by push only
  * those who know something call here.
  */
+import { checkType } from '../../base/arguments.ts';
 import type { Random } from '../../base/ports.ts';
 
 /** The configuration of `Epidemic`. */
@@ -45,6 +46,9 @@ export class Epidemic {
       throw new RangeError(
         `Epidemic takes whole numbers with 0 <= id < members and fanout >= 1; got ${id}, ${members} and ${fanout}`,
       );
+    if (!['push', 'push-pull'].includes(config.mode))
+      throw new RangeError(`Epidemic's mode is 'push' or 'push-pull'; got ${config.mode}`);
+    checkType('random', config.random, 'object');
     this.#config = config;
   }
 

@@ -83,7 +83,7 @@ export const story: Story = {
     },
     {
       atMs: 4400,
-      text: 'The acceptor has a rule too: it accepts unless it has promised a higher ballot. Here Ana’s old *accept* reaches Bo after his promise to Cleo. He refuses. Otherwise tea would be chosen as well.',
+      text: 'The acceptor has a rule too: it accepts unless it has promised a higher ballot. In this other run, Ana’s old *accept* reaches Bo after his promise to Cleo. He refuses. Otherwise tea would be chosen as well.',
       highlight: /^accept 1/,
       sinceMs: 3900,
       change: refusal,
@@ -103,7 +103,7 @@ export const story: Story = {
       title: 'Run it yourself',
       text: 'Click a device, and pick a round. Each message waits at its sender until you send it. Can you get two values chosen?',
       atMs: 400,
-      change: { drop: () => true, forMs: 60_000 },
+      change: { drop: () => true, forMs: 1000 },
       expect: endsWith(/^Nothing is chosen yet/),
     },
     {

@@ -3,6 +3,7 @@
  * at that moment, and the whole experiment is run again: there is no other state, so a link has everything.
  */
 import type { Action, DeviceIndex, Experiment, Step } from '../../recording/experiment.ts';
+import { forMsMax } from '../../recording/read-experiment.ts';
 import type { MessageKind, Recording } from '../../recording/recording.ts';
 import { Timeline, type Happening, type PreviousRun } from '../../recording/diagram/timeline.ts';
 import { isSame } from '../story.ts';
@@ -19,7 +20,7 @@ export const paces = [
 
 /** Heartbeats and membership are most of what is sent, and seldom the story. */
 const firstKinds: ReadonlySet<MessageKind> = new Set(['vote', 'log', 'text']);
-/** A visitor may add time, up to this. */
+/** A visitor may add time, up to this. Steps at the end add more. */
 const longestMs = 60_000;
 const moreMs = 10_000;
 const leastAfterMs = 3000;
@@ -132,7 +133,7 @@ export class Stage {
     if (action.type === 'write') this.#hold();
     else this.isPlaying = true;
     // A step at the end extends the run, so that its result is visible.
-    const forMs = Math.max(this.experiment.forMs, Math.min(longestMs, atMs + leastAfterMs));
+    const forMs = Math.max(this.experiment.forMs, Math.min(forMsMax, atMs + leastAfterMs));
     this.#change({ ...this.experiment, steps, forMs });
   }
   /** A further partition splits the groups that there are; only healing joins them. */

@@ -168,7 +168,7 @@ export const protocol: Protocol<Message> = ({ names }) => {
       head: names[from] ?? '',
       cells: acceptedCells(promise),
     })),
-    note: `${names[device] ?? ''} ${value === undefined ? `needs ${quorum}` : 'has a majority, and may send accept'}.`,
+    note: `${names[device] ?? ''} ${value === undefined ? `has ${promises.size} of the ${quorum} that it takes` : 'has a majority'}.`,
   });
 
   return {

@@ -161,6 +161,7 @@ class Leg {
 let server: LyingServer;
 
 class SocketEnd {
+  readonly readyState = 1;
   onopen: (() => void) | null = null;
   onmessage: ((event: { data: string }) => void) | null = null;
   onclose: (() => void) | null = null;

@@ -69,12 +69,12 @@ test('table moves, deleted rows and conflicting values survive reloads, and eras
   await unfold(ana.page, 'Advanced');
   await button(ana, 'Erase history…').click();
   await expect(ana.page.getByRole('dialog')).toContainText(/1[58]0 \/ 1[58]0/);
-  await button(ana, 'Discard the other versions').click();
+  await button(ana, 'Continue anyway').click();
   await button(ana, 'Erase history').click();
   await expect(ana.page.getByText('You erased the history').first()).toBeVisible({ timeout: 60_000 });
   await ana.page.evaluate(to => (location.hash = to), hash);
   await expect(items(ana)).toHaveText(['Rope', 'Nets', 'Paint']);
-  await expect(cell(ana, 2, 1)).toHaveText(/^1[58]0$/);
+  await expect(cell(ana, 2, 1)).toHaveText(/^1[58]0 \/ 1[58]0$/);
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
 

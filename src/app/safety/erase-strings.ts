@@ -16,10 +16,10 @@ export const strings = {
     ),
     text: t(
       'erase.unsettled.text',
-      'Erasing empties Review. Of competing versions only the first stays, and words from deleted rows are lost.',
+      'Competing versions that a page shows will stay. Everything else in Review is lost, such as words from deleted rows.',
     ),
     no: t('erase.unsettled.no', 'Settle them first'),
-    yes: t('erase.unsettled.yes', 'Discard the other versions'),
+    yes: t('erase.unsettled.yes', 'Continue anyway'),
   }),
   settleFirst: t('erase.settleFirst', 'Nothing was erased. Close Settings, and pick in Review.'),
   question: {

@@ -74,7 +74,7 @@ export class InPageSocket {
     this.onmessage?.({ data: encodeServerMessage(message) });
   }
   send(text: string): void {
-    this.#server?.received(this, text);
+    queueMicrotask(() => this.#server?.received(this, text));
   }
   close(): void {
     this.#server = undefined;

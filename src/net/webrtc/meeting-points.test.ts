@@ -12,6 +12,7 @@ class ServerEnd {
   onclose: (() => void) | null = null;
   readonly heard: string[] = [];
   isClosed = false;
+  readyState = 0;
   constructor(url: string) {
     ServerEnd.at.set(url, this);
   }
@@ -22,6 +23,10 @@ class ServerEnd {
     this.isClosed = true;
   }
   say(...messages: ServerMessage[]): void {
+    if (this.readyState === 0) {
+      this.readyState = 1;
+      this.onopen?.();
+    }
     for (const message of messages) this.onmessage?.({ data: encodeServerMessage(message) });
   }
 }

@@ -7,6 +7,7 @@
  * value exists once it is named. So an operation on a document that nobody here has opened is applied like
  * any other.
  */
+import type { WritersKeys } from '../../base/writers-box.ts';
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { equalBytes } from '../../base/bytes.ts';
 import type { Context, OpId } from '../../crdt/context.ts';
@@ -79,7 +80,7 @@ export class Documents {
   readonly #carriedIn: CarriedIn | undefined;
   /** The carried-over operations (`CarriedIn`) that are being applied. */
   #carried: Carried | undefined;
-  readonly #shared: Pick<Context, 'stamp' | 'forebears' | 'writersKeys'>;
+  readonly #shared: Pick<Context, 'stamp' | 'forebears'> & WritersKeys;
   /**
    * Counts for all texts together. A document has its own counter, since its versions name what it
    * knows and nothing else.
@@ -100,7 +101,7 @@ export class Documents {
   constructor(
     replicaId: ReplicaId,
     engine: DocumentEngine,
-    shared: Pick<Context, 'stamp' | 'forebears' | 'writersKeys'>,
+    shared: Pick<Context, 'stamp' | 'forebears'> & WritersKeys,
     carriedIn?: CarriedIn,
   ) {
     this.#carriedIn = carriedIn;

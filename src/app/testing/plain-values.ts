@@ -15,6 +15,7 @@ export class PlainValues implements ValuesSession {
       replicaId: replica(0),
       counter: { next: 0 },
       stamp: overwritten => clock.stampOver(overwritten, ++now),
+      writersKeys: () => [new Uint8Array(32)],
     });
   }
   transact(edits: (document: Document) => void): void {

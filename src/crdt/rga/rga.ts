@@ -60,8 +60,7 @@ export class RGA {
   /** Inserts here, and returns the operations for the other replicas. */
   localInsert(index: number, values: readonly Value[]): readonly RGAOp[] {
     this.#checkRange(index, 0);
-    if (!Array.isArray(values as unknown))
-      throw new TypeError('localInsert(index, values) takes an array of values');
+    if (!Array.isArray(values)) throw new TypeError('localInsert(index, values) takes an array of values');
     let after = this.idAt(index - 1) ?? null;
     return values.map(storable).map(value => {
       const op: RGAOp = { type: 'insert', id: this.#clock.tick(), after, value };

@@ -19,6 +19,12 @@ export interface Entry {
   readonly id: OpId;
 }
 
+/**
+ * In a reader's state, the removal of a key stands under this and the key's hash, so that an earlier `set` that arrives
+ * late still loses. No operation has such a key.
+ */
+export const hiddenKeyPrefix = '\0\0-';
+
 export class TreeNode {
   readonly name: Parent;
   /** The slot that it was created in; the root and the trash have none. */
@@ -102,6 +108,8 @@ export function nodeAt(born: Slot): TreeNode {
 }
 
 export class Nodes {
+  /** One of them has a key with `hiddenKeyPrefix`. */
+  hasHiddenKey = false;
   readonly root = new TreeNode('root', undefined);
   readonly trash = new TreeNode('trash', undefined);
   /**

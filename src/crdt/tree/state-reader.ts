@@ -13,7 +13,7 @@ import { buildSlots, readRuns, ReplicaTable, type Run } from '../slots/slots-byt
 import { Slots, type Slot } from '../slots/slots.ts';
 import { readValue } from '../value.ts';
 import { Move, MoveLog } from './concurrent-moves.ts';
-import { Nodes, type Entry, type TreeNode } from './node.ts';
+import { hiddenKeyPrefix, Nodes, type Entry, type TreeNode } from './node.ts';
 import { NODE, ROOT, SAME, TRASH } from './state-format.ts';
 import { Tree } from './tree.ts';
 
@@ -134,6 +134,7 @@ export class TreeStateReader {
       node.entries = new Map<string, Entry>();
       for (let left = reader.varUint(); left > 0; left--) {
         const key = reader.varString(reader.left);
+        this.#nodes.hasHiddenKey ||= key.startsWith(hiddenKeyPrefix);
         const id = { replicaId: this.#readReplica(), counter: reader.varUint() };
         const stamp = readStamp(reader, wallMs);
         wallMs = stamp.wallMs;

@@ -22,7 +22,7 @@ import { storable, type Value } from '../value.ts';
 import { Children } from './children.ts';
 import type { Parent, Spot, TreeChange, TreeOp, TreeSetOp } from './messages.ts';
 import { Move, MoveLog } from './concurrent-moves.ts';
-import { Nodes, type Entry, type TreeNode } from './node.ts';
+import { hiddenKeyPrefix, Nodes, type Entry, type TreeNode } from './node.ts';
 import { TreeValidator } from './validate.ts';
 
 /** Beyond this many steps, searching the children is as cheap. */
@@ -243,7 +243,9 @@ export class Tree {
   }
 
   #set(node: TreeNode, { key, stamp, id, value }: TreeSetOp): boolean {
-    const last = node.entries?.get(key);
+    const hash = this.nodes.hasHiddenKey ? this.#context.erasedNameOf?.(key) : undefined;
+    const last =
+      node.entries?.get(key) ?? (hash === undefined ? undefined : node.entries?.get(hiddenKeyPrefix + hash));
     if (last !== undefined && !isLater({ stamp, id }, last)) return false;
     (node.entries ??= new Map<string, Entry>()).set(key, { value, stamp, id });
     this.journal?.record({ type: 'set', node: idOf(node), key });

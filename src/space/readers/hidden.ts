@@ -20,6 +20,7 @@ import { ClearableRegister } from '../../crdt/registers/clearable-register.ts';
 import { GSet } from '../../crdt/sets/g-set.ts';
 import { TwoPhaseSet } from '../../crdt/sets/two-phase-set.ts';
 import { Text } from '../../crdt/text/text.ts';
+import { hiddenKeyPrefix } from '../../crdt/tree/node.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
 import { erasedNameOf, isErasedName } from '../../replica/documents/erased-names.ts';
@@ -223,17 +224,17 @@ function* hiddenInTree(tree: Tree, container: Container, isProgram: boolean): It
   for (const node of trash.size > 0 || isProgram ? tree.nodes.all() : []) {
     const name = typeof node.name === 'string' ? node.name : opKey(node.name);
     const entries = [...(node.entries ?? [])];
-    const without = (isHidden: (key: string) => boolean) => (): void => {
-      const kept = [...(node.entries ?? [])].filter(([key]) => !isHidden(key));
+    const hideValues = (): void => {
+      const kept = entries.filter(([key]) => !isProgram && describeNodeKey(key).outlivesNode === true);
       node.entries = kept.length > 0 ? new Map(kept) : undefined;
     };
-    if (trash.has(name)) {
-      const hide = without(key => isProgram || describeNodeKey(key).outlivesNode !== true);
-      yield { name: nameOf(container, name), content: '', hide };
+    if (trash.has(name)) yield { name: nameOf(container, name), content: '', hide: hideValues };
+    for (const [key, entry] of isProgram ? entries : []) {
+      const hide = (): void => {
+        if (node.entries?.delete(key) === true) node.entries.set(hiddenKeyPrefix + erasedNameOf(key), entry);
+      };
+      if (entry.value === undefined) yield { name: nameOf(container, name, key), content: '', hide };
     }
-    for (const [key, { value }] of isProgram ? entries : [])
-      if (value === undefined)
-        yield { name: nameOf(container, name, key), content: '', hide: without(one => one === key) };
   }
 }
 

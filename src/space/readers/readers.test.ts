@@ -290,3 +290,29 @@ test('[READER9] a restored page is delivered with its state for readers', { tags
     expect(rita.workspace.open('page', 'Rules').text.toString()).toBe('Wear a vest.');
   }),
 );
+
+test('[READER3] a late write to a removed key of a node loses for a reader too', { tags: 'rest' }, () =>
+  story(async (committee, world) => {
+    const ana = await committee.join('Ana');
+    await committee.keepOnly(ana);
+    const treeOf = ({ space }: Person) => space.document('plan').tree('tree');
+    const node = treeOf(ana).create({ parent: 'root', index: 0 }, { title: 'Boat', zebra1z: 1 });
+    const bo = await committee.join('Bo', ana.space.link);
+    bo.space.runtime.setOnline(false);
+    treeOf(bo).set(node, 'zebra1z', 2);
+    await world.sleep(5000);
+    treeOf(ana).set(node, 'zebra1z');
+    const rita = await committee.join('Rita', ana.space.locks.link('read'));
+    expect([treeOf(rita).get(node, 'title'), await committee.foundBy(rita)]).toEqual(['Boat', []]);
+    bo.space.runtime.setOnline(true);
+    await world.sleep(30_000);
+    expect([ana, bo, rita].map(one => treeOf(one).get(node, 'zebra1z'))).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ]);
+    treeOf(bo).set(node, 'zebra1z', 3);
+    await world.sleep(30_000);
+    expect(treeOf(rita).get(node, 'zebra1z')).toBe(3);
+  }),
+);

@@ -45,11 +45,16 @@ export async function timeTransfer(line: Line, name: TransferLine, transfer: () 
 }
 
 /** New connections are accepted and never answered for `forMs`. Returns how soon edits flow afterwards. */
-export async function afterSilence(pair: Pair, forMs: number): Promise<number> {
+export async function afterSilence(
+  pair: Pair,
+  forMs: number,
+  back?: () => Promise<unknown>,
+): Promise<number> {
   pair.line.disconnect({ isSilent: true });
   await wait(forMs);
   pair.line.reconnect();
   const backMs = Date.now();
+  await back?.();
   return (await orInfinity(recoveryMsMax, pair.exchangeWords())) - backMs;
 }
 

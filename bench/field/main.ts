@@ -61,7 +61,7 @@ const transfers: Subject[] = [
 const subjects: Subject[] = [
   ...transfers,
   { name: 'program, keys beside a file', peer: 'y-websocket', measures: [programs.keysBesideFile] },
-  ...(['handover', 'portal', 'windows'] as const).map(name => ({
+  ...(['handover', 'unannounced', 'portal', 'windows'] as const).map(name => ({
     name: `program, ${name}`,
     peer: 'y-websocket' as const,
     measures: [programs[name]],

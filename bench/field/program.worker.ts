@@ -1,6 +1,7 @@
 /** One program of either library. A worker thread has no WebRTC, so Peerloom's links go through the server. */
 import { randomBytes } from 'node:crypto';
-import { createRequire } from 'node:module';
+import { createRequire, syncBuiltinESMExports } from 'node:module';
+import os from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
@@ -63,6 +64,12 @@ async function openYjs({ server }: Opening): Promise<Shared> {
   };
 }
 
+/** The line is a proxy on loopback, so the program is told which address it has. */
+let address: string | undefined = '192.0.2.1';
+const card = { family: 'IPv4', internal: false, netmask: '', mac: '', cidr: null } as const;
+os.networkInterfaces = () => ({ line: address === undefined ? [] : [{ ...card, address }] });
+syncBuiltinESMExports();
+
 const opening = workerData as Opening;
 const shared = await (opening.checkout === undefined ? openYjs : openPeerloom)(opening);
 
@@ -74,6 +81,7 @@ async function when(holds: () => boolean): Promise<number> {
 
 const commands = {
   link: () => shared.link,
+  setAddress: (next: string | undefined) => void (address = next),
   say: (word: string) => shared.push('words', word),
   hears: (word: string) => when(() => shared.items('words').includes(word)),
   async addNotes(count: number, bytes: number) {

@@ -111,8 +111,15 @@ async function linkedPair(cell: Cell, speed: LineSpeed) {
   return { ...pair, ana, bo, pass };
 }
 
-/** A program gets no event when its network changes. */
+/** The machine has no address for a second, and then another. */
 export async function handover(cell: Cell): Promise<void> {
+  const pair = await linkedPair(cell, speeds.mobile);
+  await pair.bo.call('setAddress', undefined);
+  const back = () => pair.bo.call('setAddress', '198.51.100.1');
+  cell.add('edits flow', 'ms', await afterSilence(pair, 1000, back));
+}
+/** A router has forgotten the connections, and nothing tells the program. */
+export async function unannounced(cell: Cell): Promise<void> {
   cell.add('edits flow', 'ms', await afterSilence(await linkedPair(cell, speeds.mobile), 1000));
 }
 export async function portal(cell: Cell): Promise<void> {

@@ -3,6 +3,7 @@ import { Ed25519Verifier } from '../../net/webrtc/ed25519.ts';
 import { nobodyThere, type Reach } from '../../storage/failpoints.ts';
 import type { Platform } from '../runtime/platform.ts';
 import { webSystem } from '../web/system.ts';
+import { watchAddresses } from './addresses.ts';
 
 const tickEveryMs = 250;
 
@@ -31,6 +32,7 @@ export function processPlatform(
       isOnline: () => true,
       isVisible: () => true,
       traits: () => ({ isAlwaysOn, isInstalled: isAlwaysOn, isMobile: false }),
+      watch: (notify, signal) => watchAddresses(() => notify('connectivity'), signal),
     },
   };
 }

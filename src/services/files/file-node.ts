@@ -19,6 +19,9 @@ import { Releases, type ReleaseOutcome } from './releases.ts';
 import { Scrub } from './scrub.ts';
 import { Uploads } from './uploads.ts';
 
+/** What attempts to fetch a file that does not fit may cost on average. */
+const wastedBytesPerMs = 10;
+
 const planEveryMs = 2000;
 const helloBackoff = { firstMs: 500, maxMs: 8000 };
 
@@ -176,7 +179,9 @@ export class FileNode {
     const { writeFailures } = this.#planner;
     const nowMs = this.#context.nowMs();
     if (!writeFailures.isDue(id, nowMs)) return;
-    writeFailures.failed(id, nowMs);
+    // Only the failed write shows how much room there is, and another attempt would fetch as much again.
+    const wastedBytes = (this.copies.records.get(id)?.stored ?? 0) * this.#context.layout.pieceBytes;
+    writeFailures.failed(id, nowMs, wastedBytes / wastedBytesPerMs);
     this.copies.update(id, { type: 'abandon', declines: false });
     this.#downloads.set(this.#planner.plan());
     this.#context.ports.changed();

@@ -32,9 +32,9 @@ const claimsPerBatch = 200;
 class Retries {
   readonly #failures = new Map<FileId, { readonly count: number; readonly untilMs: number }>();
 
-  failed(id: FileId, nowMs: number, jitterMs = 0): void {
+  failed(id: FileId, nowMs: number, extraMs = 0): void {
     const count = this.#failures.get(id)?.count ?? 0;
-    const untilMs = nowMs + jitterMs + backoffMs(retryBackoff, count);
+    const untilMs = nowMs + extraMs + backoffMs(retryBackoff, count);
     this.#failures.set(id, { count: count + 1, untilMs });
   }
   isDue(id: FileId, nowMs: number): boolean {

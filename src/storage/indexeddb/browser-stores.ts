@@ -52,6 +52,7 @@ export const browserStores: readonly BrowserStore[] = [
 
   // The device's keys and its person's name.
   { kind: 'database', prefix: 'peerloom', scope: 'device' },
+  { kind: 'database', prefix: 'peerloom-reserve', scope: 'device' },
   // It names a space, and has to outlast it (`forgetSpace`).
   { kind: 'localStorage', prefix: 'peerloom/removed/', scope: 'device' },
   ...[

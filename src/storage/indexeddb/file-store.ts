@@ -7,15 +7,13 @@ import type { SpaceId } from '../../base/ids.ts';
 import { applyChange } from '../file-store.ts';
 import type { CopyChange, CopyRecord, FileId, FileStore, UpdateResult } from '../file-store.ts';
 import { Connection } from './connection.ts';
-import { storageManager } from './storage-manager.ts';
+import { freeReserve, holdReserve } from './reserve.ts';
 
 interface Schema extends DBSchema {
   records: { key: FileId; value: CopyRecord };
   pieces: { key: [FileId, number]; value: Blob | Uint8Array<ArrayBuffer> };
 }
 
-/** The quota is shared with the log: a film must leave room for a keystroke. */
-const reserveBytes = 200 * 1024 * 1024;
 const namePrefix = 'peerloom-files-';
 const rereadEveryMs = 1000;
 
@@ -28,6 +26,9 @@ export class IndexedDbFileStore implements FileStore<Blob> {
   readonly #closed = new AbortController();
   /** The files whose records this tab has read or written. */
   readonly #known = new Set<FileId>();
+
+  /** Updates begin in order, also while one waits for the reserve. */
+  #turn: Promise<unknown> = Promise.resolve();
 
   readonly #takesBlobs: boolean;
   readonly #election: Election | undefined;
@@ -66,6 +67,9 @@ export class IndexedDbFileStore implements FileStore<Blob> {
     let begun: { readonly error: DOMException | null } | undefined;
     this.#known.add(id);
     try {
+      const turn = this.#turn.then(() => (change.type === 'piece' ? holdReserve() : undefined));
+      this.#turn = Promise.allSettled([turn]);
+      await turn;
       return await this.#connection.use<UpdateResult>(async database => {
         // Even a read is `readwrite`, so that all answers come in the order of the transactions.
         const durability = change.type === 'read' ? 'relaxed' : 'strict';
@@ -94,9 +98,9 @@ export class IndexedDbFileStore implements FileStore<Blob> {
       });
     } catch (error) {
       const cause = begun?.error ?? error;
-      return {
-        type: cause instanceof DOMException && cause.name === 'QuotaExceededError' ? 'full' : 'failed',
-      };
+      if (!(cause instanceof DOMException && cause.name === 'QuotaExceededError')) return { type: 'failed' };
+      await freeReserve();
+      return { type: 'full' };
     }
   }
 
@@ -114,9 +118,9 @@ export class IndexedDbFileStore implements FileStore<Blob> {
     return new Blob(await this.#connection.use(database => database.getAll('pieces', piecesOf(id, 1))));
   }
 
-  async freeBytes(): Promise<number> {
-    const { quota = Infinity, usage = 0 } = await storageManager().estimate();
-    return Math.max(0, quota - usage - reserveBytes);
+  /** Unknown: Chromium's estimate is the usage plus 10 GiB on every disk. */
+  freeBytes(): Promise<number> {
+    return Promise.resolve(Infinity);
   }
 
   watch(events: Parameters<FileStore['watch']>[0]): void {

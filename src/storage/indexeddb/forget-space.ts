@@ -2,6 +2,7 @@
 import { deleteDB, openDB } from 'idb';
 import type { SpaceId } from '../../base/ids.ts';
 import { browserStores, removeKeys } from './browser-stores.ts';
+import { freeReserve } from './reserve.ts';
 import { removedKeyOf } from './spaces-aside.ts';
 
 /**
@@ -22,6 +23,8 @@ export async function forgetSpace(spaceId: SpaceId, documents: readonly string[]
       if (databases.includes(prefix)) await deleteRows(prefix, table, spaceId);
     } else for (const id of scope === 'document' ? documents : [spaceId]) removeKeys(store, id);
   }
+  // The next file that is stored writes it again.
+  await freeReserve();
 }
 
 async function deleteRows(name: string, table: string, spaceId: SpaceId): Promise<void> {

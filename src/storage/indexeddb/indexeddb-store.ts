@@ -30,6 +30,7 @@ import type {
   StoreTransaction,
 } from '../store.ts';
 import { Connection } from './connection.ts';
+import { freeReserve } from './reserve.ts';
 import { rowRanges } from '../row-ranges.ts';
 
 /** Every value but the fencing token is a record under its checksum (records.ts). */
@@ -182,6 +183,7 @@ export class IndexedDbStore implements Store {
       for (const { batchId } of heads) this.#doubtful.add(batchId);
       const failure = connection.isConnected ? 'failed' : 'disconnected';
       const isFull = (cause as Error | null)?.name === 'QuotaExceededError';
+      if (isFull) await freeReserve();
       return { ok: false, reason: connection.ended ?? (isFull ? 'full' : failure), cause };
     }
   }

@@ -82,7 +82,7 @@ test(
       .toMatch(/^peerloom_peer_batches_kept 1$/m);
     expect((await fetch(`${peer.base}/`)).status).toBe(404);
     expect((await fetch(`${peer.base}/healthz`, { method: 'POST' })).status).toBe(405);
-    expect(statSync(join(dataDir, 'device.json')).mode & 0o777).toBe(0o600);
+    if (process.platform !== 'win32') expect(statSync(join(dataDir, 'device.json')).mode & 0o777).toBe(0o600);
 
     const link = `http://127.0.0.1:${String(server.port)}/s#${encodeLinkFragment(secret)}`;
     const second = spawn(

@@ -5,6 +5,7 @@ import { missingNative } from './natives.ts';
 import { readOptions, usage, version, type PeerOptions } from './options.ts';
 import { readVaultOptions, type VaultOptions } from './vault-options.ts';
 import { errorMessage } from '../src/base/errors.ts';
+import { onStopSignals } from '../src/space/process/stop-signals.ts';
 
 const progressEveryMs = 3000;
 
@@ -62,10 +63,7 @@ async function serve(options: PeerOptions): Promise<void> {
   };
   let closing: Promise<void> | undefined;
   const stop = (): void => void (closing ??= close());
-  // People who ask a second time do not want to wait for a goodbye. When a terminal is closed,
-  // further signals are no such request.
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, stop);
-  process.on('SIGHUP', stop);
+  onStopSignals(stop);
   const { vitalsPort } = options;
   if (vitalsPort === undefined) return;
   try {

@@ -12,6 +12,7 @@ import { Vault, VaultRefused, type VaultEvent } from './vault.ts';
 import { protocolVersion } from '../src/base/protocol-version.ts';
 import { gauge, serveReports, type Reports } from './vitals.ts';
 import { errorMessage } from '../src/base/errors.ts';
+import { onStopSignals } from '../src/space/process/stop-signals.ts';
 
 /** It reports that no server answers if two polls in a row find none: one that restarts is back sooner. */
 const pollEveryMs = 15_000;
@@ -66,8 +67,7 @@ export async function runVault(options: VaultOptions, { print: say, warn }: Log)
     process.exit();
   };
   const stop = (): void => void (closing ??= close());
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, stop);
-  process.on('SIGHUP', stop);
+  onStopSignals(stop);
   if (vitalsPort === undefined) return;
   const { port } = await serveReports(reportsOf(vault, options), vitalsPort).catch((error: unknown) => {
     throw new Error(`No vitals on port ${String(vitalsPort)}: ${errorMessage(error)}`, { cause: error });

@@ -49,8 +49,8 @@ export function run(script, args, { shown = false, env = {}, minutesMax, tied = 
         cwd: ROOT,
         env: { GOGC: '400', ...process.env, ...colour, ...env },
         stdio: [tied ? 'pipe' : shown ? 'inherit' : 'ignore', told, told],
-        // The leader of a group of its own, which can be ended as one.
-        detached: minutesMax !== undefined,
+        // The leader of a group of its own, which can be ended as one. On Windows it would lose its console.
+        detached: minutesMax !== undefined && process.platform !== 'win32',
       },
     );
     const stop = minutesMax === undefined ? () => {} : endInTime(child, minutesMax);

@@ -18,6 +18,7 @@ import { isLoopback } from './limits/addresses.ts';
 import { lanCertificate } from './lan/lan.ts';
 import { renewalCheckMs, renewalOf } from './http/renewal.ts';
 import type { KeyPair } from './http/tls-port.ts';
+import { onStopSignals } from '../src/space/process/stop-signals.ts';
 
 /**
  * Under load V8 lets the space for young objects grow to 48 MB, and keeps it: that is more than
@@ -113,10 +114,7 @@ async function main(): Promise<void> {
   };
   let closing: Promise<void> | undefined;
   const stop = (): void => void (closing ??= close());
-  // Once: people who ask a second time do not want to wait for peers to go. When a terminal is
-  // closed, further signals are no such request.
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, stop);
-  process.on('SIGHUP', stop);
+  onStopSignals(stop);
   await keeping;
   // A copy was asked for: whatever looks after this process must learn that there is none.
   if (process.exitCode === 1) stop();

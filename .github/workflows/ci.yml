@@ -29,6 +29,28 @@ jobs:
       script: ${{ matrix.script }}
       artifact: ci-${{ strategy.job-index }}
 
+  systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [ubuntu-24.04, macos-15, windows-2025]
+    runs-on: ${{ matrix.system }}
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - name: npm start serves the app
+        run: |
+          npm start &
+          curl --fail --silent --show-error --retry 120 --retry-delay 5 --retry-all-errors --output /dev/null http://localhost:8080/
+      - run: npm test -- unit simulation plants
+
   slow:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     strategy:

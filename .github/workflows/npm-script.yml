@@ -32,6 +32,15 @@ jobs:
         with:
           persist-credentials: false
       - run: npm run test:programs
+      - if: startsWith(inputs.script, 'test:slow')
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-root-path: /opt/micromamba
+          environment-name: oldest
+          create-args: --override-channels --channel conda-forge firefox=137
+          init-shell: none
+      - if: startsWith(inputs.script, 'test:slow')
+        run: echo PEERLOOM_OLDEST_FIREFOX=/opt/micromamba/envs/oldest/bin/firefox >> "$GITHUB_ENV"
       - run: npm run ${{ inputs.script }}
       - if: failure()
         uses: actions/upload-artifact@v6

@@ -94,19 +94,22 @@ test('a copy is alone once the server has named nobody else, and a joiner who is
   await expect.poll(() => bo.status, soon).toMatchObject({ alone: true, synced: false });
 });
 
-test('other users of the computer can read nothing, also in a folder that was open to them', async () => {
-  const folder = spaces.folderOf('ana');
-  const openToOthers = () =>
-    readdirSync(folder).filter(name => (statSync(join(folder, name)).mode & 0o077) !== 0);
-  mkdirSync(folder, { mode: 0o755 });
-  const ana = await spaces.open('ana', { signaling: [] });
-  const { link } = ana;
-  await ana.close();
-  expect(openToOthers()).toEqual([]);
-  for (const name of readdirSync(folder)) chmodSync(join(folder, name), 0o755);
-  await spaces.open('ana', { link, signaling: [] });
-  expect(openToOthers()).toEqual([]);
-});
+test.runIf(process.platform !== 'win32')(
+  'other users of the computer can read nothing, also in a folder that was open to them',
+  async () => {
+    const folder = spaces.folderOf('ana');
+    const openToOthers = () =>
+      readdirSync(folder).filter(name => (statSync(join(folder, name)).mode & 0o077) !== 0);
+    mkdirSync(folder, { mode: 0o755 });
+    const ana = await spaces.open('ana', { signaling: [] });
+    const { link } = ana;
+    await ana.close();
+    expect(openToOthers()).toEqual([]);
+    for (const name of readdirSync(folder)) chmodSync(join(folder, name), 0o755);
+    await spaces.open('ana', { link, signaling: [] });
+    expect(openToOthers()).toEqual([]);
+  },
+);
 
 test('deleteSpace refuses an open space, deletes a closed one, and the device can join again without a fork', async () => {
   const bo = await spaces.open('bo', { store: false });

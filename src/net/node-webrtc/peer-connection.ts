@@ -11,7 +11,7 @@
  *   its page nothing, and the peer seems silent rather than gone. But Chromium does report channels
  *   that end, so the connection stays for as long as that takes.
  */
-import { PeerConnection } from 'node-datachannel';
+import { PeerConnection, type IceServer } from 'node-datachannel';
 import polyfill from 'node-datachannel/polyfill';
 
 type NativeConnection = InstanceType<typeof PeerConnection>;
@@ -98,14 +98,19 @@ function plain({ type, sdp }: RTCSessionDescriptionInit): RTCSessionDescriptionI
   return sdp === undefined ? { type } : { type, sdp };
 }
 
-/** Addresses with their credentials, in the form that libdatachannel reads. */
-function iceServersOf({ iceServers = [] }: RTCConfiguration): string[] {
-  return iceServers.flatMap(({ urls, username, credential }) =>
-    [urls].flat().map(url => {
-      if (username === undefined || credential === undefined) return url;
-      const [scheme = '', ...rest] = url.split(':');
-      const user = `${encodeURIComponent(username)}:${encodeURIComponent(credential)}`;
-      return `${scheme}:${user}@${rest.join(':')}`;
+/** In parts, since libdatachannel's own parser takes the colons of an IPv6 address for that of the port. */
+function iceServersOf({ iceServers = [] }: RTCConfiguration): IceServer[] {
+  return iceServers.flatMap(({ urls, username = '', credential = '' }) =>
+    [urls].flat().map(address => {
+      const { protocol, hostname, port, searchParams } = new URL(address.replace(':', '://'));
+      const isTls = protocol.endsWith('s:');
+      const place = {
+        hostname: hostname.replace(/^\[|\]$/g, ''),
+        port: Number(port) || (isTls ? 5349 : 3478),
+      };
+      if (protocol.startsWith('stun')) return place;
+      const plain = searchParams.get('transport') === 'tcp' ? 'TurnTcp' : 'TurnUdp';
+      return { ...place, username, password: credential, relayType: isTls ? 'TurnTls' : plain };
     }),
   );
 }

@@ -1,12 +1,9 @@
-/** Notices a change of network, for which Node has no event. One timer serves all spaces of a thread. */
+/** Notices a change of network, for which Node has no event. */
 import { networkInterfaces } from 'node:os';
 
 const pollEveryMs = 250;
 /** These come and go with containers, and reach no server. */
 const linkLocal = /^(fe80:|169\.254\.)/;
-
-const watchers = new Set<() => void>();
-let timer: NodeJS.Timeout | undefined;
 
 /** Empty where the system refuses to list them, as Android does. */
 function addresses(): string {
@@ -22,20 +19,28 @@ function addresses(): string {
   }
 }
 
-/** Calls `changed` whenever the machine has gained or lost an address. */
-export function watchAddresses(changed: () => void, signal: AbortSignal): void {
-  if (signal.aborted) return;
-  if (watchers.size === 0) {
+/** One timer serves all watchers. */
+export class AddressWatch {
+  readonly #watchers = new Set<() => void>();
+  #timer: NodeJS.Timeout | undefined;
+
+  /** Calls `changed` whenever the machine has gained or lost an address. */
+  add(changed: () => void, signal: AbortSignal): void {
+    if (signal.aborted) return;
+    if (this.#watchers.size === 0) this.#start();
+    this.#watchers.add(changed);
+    signal.addEventListener('abort', () => {
+      this.#watchers.delete(changed);
+      if (this.#watchers.size === 0) clearInterval(this.#timer);
+    });
+  }
+
+  #start(): void {
     let known = addresses();
-    timer = setInterval(() => {
+    this.#timer = setInterval(() => {
       const before = known;
       known = addresses();
-      if (known !== before) for (const watcher of [...watchers]) watcher();
+      if (known !== before) for (const watcher of [...this.#watchers]) watcher();
     }, pollEveryMs).unref();
   }
-  watchers.add(changed);
-  signal.addEventListener('abort', () => {
-    watchers.delete(changed);
-    if (watchers.size === 0) clearInterval(timer);
-  });
 }

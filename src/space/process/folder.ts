@@ -21,7 +21,7 @@ import { FolderMark } from './folder-mark.ts';
 import { KeyringFile } from './keyring-file.ts';
 import { LevelStore } from './level-store.ts';
 import { mailboxNotesIn } from './mailbox-notes.ts';
-import { loadOwn } from './original.ts';
+import { loadOwn, renewOrigin } from './original.ts';
 import { makePrivate } from './private-folder.ts';
 import { processPlatform } from './process-platform.ts';
 import { loadWebRtc } from './webrtc.ts';
@@ -93,7 +93,8 @@ export async function openFolder(
       close: async cleanEnd => {
         await keyring.closed();
         if (cleanEnd !== undefined) await markClosedCleanly(folder, cleanEnd);
-        await store.closed();
+        // A copy of the folder that was made during this run is out of date now.
+        await renewOrigin(folder).finally(() => store.closed());
       },
     };
     const platform = {

@@ -43,6 +43,7 @@ import type {
 } from '../../storage/store.ts';
 import { openPack } from '../../storage/pack-records.ts';
 import { TransientFailure } from '../runtime/failures.ts';
+import { syncFolder } from './durable-files.ts';
 import { codeOf, countAside, isFull, openDatabase, rescued } from './level-files.ts';
 import {
   beyond,
@@ -264,6 +265,8 @@ export class LevelStore implements Store, PackReader {
         const left = change.purges === true ? laterPurges : this.#purgesLeft - Number(purges);
         const mark = { type: 'put' as const, key: purgeKey, value: Uint8Array.of(left, 1) };
         await database.batch(purges ? [...writes, mark] : writes, { sync: durability === 'strict' });
+        // There, LevelDB's `fsync` leaves the bytes in the drive's cache. Node's flushes all of that.
+        if (durability === 'strict' && process.platform === 'darwin') await syncFolder(this.#folder);
         this.#purgesLeft = left;
         await this.#reach(`commit.${point}-done`);
         this.#deletedBytes +=
@@ -305,7 +308,7 @@ export class LevelStore implements Store, PackReader {
     this.#database = undefined;
     await this.#reach('commit.failed').catch(() => undefined);
     await database?.close().catch(() => undefined);
-    return { ok: false, reason: isFull(cause) ? 'full' : 'failed', cause };
+    return { ok: false, reason: (await isFull(cause, this.#folder)) ? 'full' : 'failed', cause };
   }
 
   /** The current database. After a failed commit, it is opened again. */

@@ -11,14 +11,14 @@
  * This does not work if a disk was copied as a whole, below its files, or if the system has no such time.
  * Then the two notice when they connect (AGREE18).
  */
-import { open, readdir, readFile, rm, stat } from 'node:fs/promises';
+import { open, readdir, readFile, rename, rm, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { equalBytes } from '../../base/bytes.ts';
 import { nonceBytes } from '../../replica/raft-group/epoch-record.ts';
 import { renewMemberState, restoredStoreKey } from '../../replica/raft-group/rows.ts';
 import type { StoredSpace } from '../../storage/store.ts';
-import { unlessMissing, writeDurably } from './durable-files.ts';
+import { isOutOfRoom, unlessMissing, writeDurably } from './durable-files.ts';
 import type { LevelStore } from './level-store.ts';
 
 /** In the store's folder, where LevelDB leaves foreign names alone. */
@@ -41,8 +41,7 @@ export async function originOf(folder: string): Promise<Origin> {
 }
 
 /** From now on this is the original. */
-export async function noteOrigin(folder: string): Promise<void> {
-  const note = join(folder, noteName);
+export async function noteOrigin(folder: string, note = join(folder, noteName)): Promise<void> {
   await rm(note, { force: true });
   const file = await open(note, 'wx', 0o600);
   let isKnown = false;
@@ -56,6 +55,24 @@ export async function noteOrigin(folder: string): Promise<void> {
     await file.close();
   }
   if (!isKnown) await rm(note);
+}
+
+/**
+ * At each start and end, so that a backup is noticed also if it was written over these very files. Unlike `noteOrigin`,
+ * a crash or a full disk leaves a marker.
+ */
+export async function renewOrigin(folder: string): Promise<void> {
+  const [note, next] = [join(folder, noteName), join(folder, `${noteName}.new`)];
+  if ((await originOf(folder)) !== 'original') return;
+  try {
+    await noteOrigin(folder, next);
+  } catch (error) {
+    if (isOutOfRoom(error)) return;
+    throw error;
+  }
+  await rename(next, note);
+  // NTFS gives a file the creation time of the one that it replaces.
+  if ((await originOf(folder)) !== 'original') await noteOrigin(folder);
 }
 
 export interface OwnStored {
@@ -89,7 +106,7 @@ export async function loadOwn(
     stored = await store.resume();
   }
   if (isCopy || moved) await markClusterMembers(folder, moved);
-  if (found !== 'original') await noteOrigin(folder);
+  await (found === 'original' ? renewOrigin(folder) : noteOrigin(folder));
   return { stored, isCopy, isOriginal };
 }
 

@@ -3,9 +3,10 @@ import { Ed25519Verifier } from '../../net/webrtc/ed25519.ts';
 import { nobodyThere, type Reach } from '../../storage/failpoints.ts';
 import type { Platform } from '../runtime/platform.ts';
 import { webSystem } from '../web/system.ts';
-import { watchAddresses } from './addresses.ts';
+import { AddressWatch } from './addresses.ts';
 
 const tickEveryMs = 250;
+const addressWatch = new AddressWatch();
 
 /** `reach`: for crash tests. */
 export function processPlatform(
@@ -32,7 +33,7 @@ export function processPlatform(
       isOnline: () => true,
       isVisible: () => true,
       traits: () => ({ isAlwaysOn, isInstalled: isAlwaysOn, isMobile: false }),
-      watch: (notify, signal) => watchAddresses(() => notify('connectivity'), signal),
+      watch: (notify, signal) => addressWatch.add(() => notify('connectivity'), signal),
     },
   };
 }

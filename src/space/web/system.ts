@@ -7,7 +7,8 @@ export const webSystem: System = {
   random: { below: below => (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0) % below },
   randomBytes: length => crypto.getRandomValues(new Uint8Array(length)),
   after: (ms, run) => {
-    const timer = setTimeout(run, ms);
+    // A time that has passed means now. Node warns of a negative one.
+    const timer = setTimeout(run, Math.max(0, ms));
     return () => clearTimeout(timer);
   },
   reportError: error => console.error(error),

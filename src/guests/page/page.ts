@@ -13,7 +13,9 @@ const mathTags =
   /^m(?:ath|[inos]|text|space|row|frac|sqrt|root|style|padded|phantom|su[bp]|subsup|under|over|underover|multiscripts|prescripts|table|t[rd]|enclose)$/;
 /** Those that only change a formula's layout. */
 const mathAttributes =
-  /^(?:display(?:style)?|mathvariant|stretchy|fence|form|separator|largeop|movablelimits|accent(?:under)?|[lr]space|m(?:in|ax)size|linethickness|scriptlevel|width|height|depth|columnalign)$/;
+  /^(?:display(?:style)?|mathvariant|stretchy|fence|form|separator|largeop|movablelimits|accent(?:under)?|[lr]space|m(?:in|ax)size|linethickness|scriptlevel|width|height|depth|columnalign|notation)$/;
+/** Boxes, and the lines of a matrix. */
+const mathStyles = /^(?:border|padding)(?:-[a-z]+){0,2}$/;
 const classes = /^(?:code-[a-z]+|formula(?: display|-error)?|callout(?:-title| callout-[a-z]+))$/;
 
 function mathOf(tag: string, children: readonly PageNode[], attributes: string): Node {
@@ -21,6 +23,10 @@ function mathOf(tag: string, children: readonly PageNode[], attributes: string):
   for (const [name, value] of new URLSearchParams(attributes))
     if (mathAttributes.test(name) || (name === 'class' && /^tml-\w+$/.test(value)))
       element.setAttribute(name, value);
+    else if (name === 'style')
+      for (const [, property = '', setting = ''] of value.matchAll(/([a-z-]+):([\w\s.-]+)(?:;|$)/g))
+        if (mathStyles.test(property) && !property.includes('image'))
+          element.style.setProperty(property, setting);
   element.append(...children.map(nodeOf));
   return element;
 }

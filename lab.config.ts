@@ -9,9 +9,10 @@ import { gzipSync } from 'node:zlib';
 import { build, type InlineConfig, type Plugin } from 'vite';
 import { chunkRetry } from './scripts/build/chunk-retry.ts';
 import { writeServiceWorker } from './scripts/build/precache.ts';
-import { browsers, workers } from './scripts/lab/workers.ts';
+import { workers } from './scripts/lab/workers.ts';
 import type { Listing } from './src/lab/story.ts';
 import type { Recording } from './src/recording/recording.ts';
+import { browsers } from './scripts/build/browsers.ts';
 
 /** JSON knows no infinity, and a device that is gone for good has that phi. */
 const asJson = (recording: Recording): string =>

@@ -14,6 +14,7 @@ import { playgroundBeside } from './scripts/build/playground.ts';
 import { serviceWorker } from './scripts/build/service-worker.ts';
 import { slimMammoth } from './scripts/build/slim-mammoth.ts';
 import { slimSimplePeer } from './scripts/build/slim-simple-peer.mjs';
+import { browsers } from './scripts/build/browsers.ts';
 
 /** What a style sheet in a template is written with for people, and the page can do without: its comments and its indents. */
 const plainStyles: Plugin = {
@@ -184,7 +185,7 @@ export default defineConfig({
   base: './',
   resolve: { alias: allowedForms },
   build: {
-    target: ['es2022', 'chrome120', 'firefox121', 'safari17'],
+    target: browsers,
     sourcemap: false,
     // It goes into the package, and is served to anyone who asks: what is bundled is under these.
     license: { fileName: 'licenses.md' },

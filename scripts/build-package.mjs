@@ -17,6 +17,7 @@ import { nativesAtRunTime } from './build/natives-at-run-time.mjs';
 import { slimSimplePeer } from './build/slim-simple-peer.mjs';
 import { ROOT, binOf, run } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
+import { browsers } from './build/browsers.ts';
 
 const COMMANDS = {
   peerloom: 'signaling-server/main.ts',
@@ -90,7 +91,7 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
       ...(forNode ? { ssr: true } : { lib: { entry: input, formats: ['es'] } }),
       outDir,
       emptyOutDir: false,
-      target: 'es2022',
+      target: forNode ? 'node26' : browsers,
       minify: false,
       license: { fileName: `${shared}-licenses.md` },
       rolldownOptions: {

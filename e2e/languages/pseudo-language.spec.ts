@@ -1,6 +1,7 @@
 /**
  * The screens in a longer, accented pseudo-language have no untranslated or clipped text, and those in
- * each real language no clipped text. No dialog has its main button out of sight. With PEERLOOM_SHOTS=DIR each screen is saved there.
+ * each real language no clipped text. No dialog has its main button out of sight. No field is too small for an iPhone, or
+ * takes an input method's keys. With PEERLOOM_SHOTS=DIR each screen is saved there.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { translatedLanguages } from '../../scripts/messages/catalogues.ts';

@@ -39,6 +39,8 @@ async function delayScripts(context: BrowserContext): Promise<void> {
 function watchContext(context: BrowserContext): BrowserContext {
   context.on('weberror', error => reportPageError(error.error()));
   context.on('console', message => checkLog(message.text()));
+  // No test can answer the system's file picker, so files are downloaded. This fails only if the context has closed.
+  void Promise.allSettled([context.addInitScript('delete globalThis.showSaveFilePicker')]);
   if (process.env.PEERLOOM_DELAY_SCRIPTS !== undefined) void delayScripts(context);
   return context;
 }

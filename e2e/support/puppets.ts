@@ -14,8 +14,8 @@ import { chromium, newPuppetPage } from './browsers.ts';
 export async function startFirefox(
   profile?: string,
   preferences: Record<string, unknown> = {},
+  executablePath = pathOf('firefox-esr'),
 ): Promise<Browser> {
-  const executablePath = pathOf('firefox-esr');
   return puppeteer.launch({
     ...(profile === undefined ? {} : { userDataDir: profile }),
     browser: 'firefox',

@@ -8,8 +8,7 @@ import { build, type Plugin } from 'vite';
 import { bugs, type Bug } from '../../src/lab/hunt/bugs.ts';
 import { allPlants } from '../plants/by-scenario.mjs';
 import { modulesOf, nameOf, planting } from './planting.ts';
-
-export const browsers = ['es2022', 'chrome120', 'firefox121', 'safari17'];
+import { browsers } from '../build/browsers.ts';
 
 /** Names of files as a module has them: addresses, wherever the Lab is served. */
 const placesIn = (names: Readonly<Record<string, string>>): string =>

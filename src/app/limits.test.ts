@@ -38,6 +38,7 @@ import { labels } from './import/label-strings.ts';
 import { Parcel } from './import/parcel.ts';
 import { fragmentOf } from './page/as-html.ts';
 import type { ImageStore } from './images/image-store.ts';
+import { blobOf } from './export/save-file.ts';
 
 /** The last character fits, the next is reported, and Enter still submits what the field holds. */
 const field = (lengthMax: number) => async (): Promise<void> => {
@@ -223,14 +224,14 @@ const limits: Record<string, () => Promise<void> | void> = {
   'files in an export': async () => {
     const exported = { name: 'Page.md', blob: new Blob(['text']) };
     const film = { id: 'f', name: 'Film.mp4', size: 4e9 - 3 } as SpaceFile;
-    const { blob, missing } = await withAttachments(
+    const { content, missing } = withAttachments(
       {} as Parameters<typeof withAttachments>[0],
       exported,
       [film],
       new AbortController().signal,
       () => undefined,
     );
-    const names = Object.keys(unzipSync(new Uint8Array(await blob.arrayBuffer())));
+    const names = Object.keys(unzipSync(new Uint8Array(await (await blobOf(content)).arrayBuffer())));
     expect([missing, names.includes('Page.md')]).toEqual([['Film.mp4'], true]);
   },
 };

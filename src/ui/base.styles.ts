@@ -126,6 +126,14 @@ export const base = css`
       color: GrayText;
     }
   }
+  /* An iPhone zooms into a field with smaller text, and stays zoomed. A larger field inherits its size, or sets the variable. */
+  @media (pointer: coarse) {
+    input,
+    textarea,
+    select {
+      font-size: max(16px, var(--field-size, 1em)) !important;
+    }
+  }
   @media (pointer: coarse), (max-width: 699px) {
     .button {
       min-height: 44px;

@@ -24,7 +24,8 @@ export const documentStyles = css`
     border: 0;
     background: none;
     color: var(--ink);
-    font: 600 32px/40px var(--read);
+    --field-size: 32px;
+    font: 600 var(--field-size) / 40px var(--read);
     letter-spacing: -0.012em;
   }
   /* Below the title, which has its row to itself. */
@@ -198,7 +199,7 @@ export const documentStyles = css`
       padding: 24px 16px 64px;
     }
     .name {
-      font-size: 27px;
+      --field-size: 27px;
       line-height: 34px;
     }
   }

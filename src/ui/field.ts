@@ -12,6 +12,7 @@ import { keyed } from 'lit/directives/keyed.js';
 import { draftOf, storeDraft } from './drafts.ts';
 import { isLetter } from './letter-key.ts';
 import { titleLengthMax } from '../base/values.ts';
+import { isInputMethodKey } from './input-method.ts';
 
 /** One period of typing, from the first keystroke until the person leaves the field. */
 export interface Typing {
@@ -158,7 +159,7 @@ class Binding extends Directive {
   }
 
   #key(event: KeyboardEvent): void {
-    if (event.isComposing) return;
+    if (isInputMethodKey(event)) return;
     if (event.key === 'Enter') this.#enter(event);
     else if (event.key === 'Escape' && this.#options.isCancellable === true) {
       event.stopPropagation();

@@ -3,6 +3,7 @@
  * focus is still in the page, where the first letter would replace the selection. Every control that waits for
  * a chunk and then moves the focus uses this. If it opens no field, the keys are dropped, as they are in it.
  */
+import { isInputMethodKey } from './input-method.ts';
 
 /** The focused element, followed by the shadow hosts around it. */
 function focusPath(): Element[] {
@@ -55,6 +56,7 @@ export function holdTyping<Result>(opening: Promise<Result>, isForSameField = fa
       { capture: true, signal: hold.signal },
     );
   on('keydown', event => {
+    if (isInputMethodKey(event)) return;
     const { key } = event;
     if (key === 'Escape') hold.abort();
     else if (event.metaKey || (event.ctrlKey && !event.getModifierState('AltGraph'))) return;

@@ -9,6 +9,7 @@ import {
 } from '@playwright/test';
 import { atRest } from '../../../src/app/testing/at-rest.ts';
 import { Writer } from '../../support/writer.ts';
+import { fieldFaults } from './field-faults.ts';
 import { layoutFaults } from './layout-faults.ts';
 import { inLanguage, pseudo, servePseudoLanguage } from './pseudo-language.ts';
 import { readScreen } from './read-screen.ts';
@@ -133,6 +134,7 @@ export class Tour {
       ...(language === 'pseudo' ? read.untranslated.map(text => `untranslated: ${text.trim()}`) : []),
       ...read.clipped.map(text => `clipped: ${text}`),
       ...(await layoutFaults(this.page)),
+      ...(await fieldFaults(this.page)),
     ];
     for (const fault of found) if (!faults.has(fault)) faults.set(fault, screen);
     for (const name of read.components) components.add(name);

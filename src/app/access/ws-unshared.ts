@@ -5,7 +5,7 @@ import { shorten } from '../../base/shorten.ts';
 import { showModal } from '../../ui/back.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
-import { saveFile } from '../../ui/save-file.ts';
+import { startDownload } from '../../ui/download.ts';
 import type { SpaceSession, UnsharedText } from '../session/space-session.ts';
 import { eyeIcon } from './icons.ts';
 import { strings as all } from './strings.ts';
@@ -55,7 +55,7 @@ export class WsUnshared extends LitElement {
       ...passages,
       ...(page === '' ? [] : [`## ${texts.wholePage}`, page]),
     ]);
-    saveFile(texts.fileName, new Blob([`${parts.join('\n\n')}\n`], { type: 'text/markdown' }));
+    startDownload(texts.fileName, new Blob([`${parts.join('\n\n')}\n`], { type: 'text/markdown' }));
   }
 
   override render(): TemplateResult | typeof nothing {

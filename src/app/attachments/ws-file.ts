@@ -6,7 +6,7 @@ import type { FileStatus, SpaceFile } from '../../space/files/space-file.ts';
 import { icons } from '../../ui/all-icons.ts';
 import { base, tones } from '../../ui/base.styles.ts';
 import { bytesOf } from '../../ui/format.ts';
-import { saveFile } from '../../ui/save-file.ts';
+import { startDownload } from '../../ui/download.ts';
 import type { MenuItem } from '../../ui/ws-menu.ts';
 import '../../ui/ws-menu.ts';
 import { FilesController } from './files-controller.ts';
@@ -142,7 +142,7 @@ export class WsFile extends LitElement {
       this.waiting?.abort();
       void this.#report(file, '', () => file.cancel().then(() => ''));
     };
-    const download = (): void => void this.#withContent(file, blob => saveFile(file.name, typed(blob)));
+    const download = (): void => void this.#withContent(file, blob => startDownload(file.name, typed(blob)));
     const isMoving = (local === 'fetching' || local === 'waiting') && !isRepairing;
     return html`${isMoving ? this.#button(strings.cancel, file, cancel) : nothing}
       ${kind === undefined || this.url !== undefined ? nothing : this.#button(strings.show[kind], file, () => this.#show(file, true))}

@@ -47,6 +47,7 @@ import '../people/ws-avatar.ts';
 import '../people/ws-mentions.ts';
 import { DirectoryController } from '../people/directory.ts';
 import { ask } from '../../ui/ask.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 interface Placed extends CommentThread {
   /** Undefined if nothing of its text is left. */
@@ -179,6 +180,7 @@ export class WsComments extends LitElement {
         submit(event.currentTarget as HTMLFormElement);
       }}
       @keydown=${(event: KeyboardEvent) => {
+        if (isInputMethodKey(event)) return;
         if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
           event.preventDefault();
           submit(event.currentTarget as HTMLFormElement);

@@ -13,7 +13,6 @@ import { slotEdits } from '../../services/bookings/dated-slots.ts';
 import { setOfflineSignUp } from '../../services/bookings/held-tickets.ts';
 import { closingKey, closingValue, questionValues } from '../../services/bookings/sign-up.ts';
 import { pickSlotValues } from '../../services/bookings/slot-values.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { setLimit } from '../../workspace/model/allowance.ts';
 import { chooseWinner, setClosed } from '../../workspace/model/date-poll.ts';
 import { descriptionLengthMax } from '../../workspace/model/description.ts';
@@ -113,7 +112,7 @@ export async function writeSheet(
     values.transact(edit);
     await pause();
   }
-  const written = groupBy(readBookings(values.document, documentId).slots, identityOf);
+  const written = Map.groupBy(readBookings(values.document, documentId).slots, identityOf);
   for (const incoming of slots) {
     const alike = written.get(identityOf(incoming)) ?? [];
     // Duplicates of a date show as one slot.

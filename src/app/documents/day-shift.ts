@@ -7,6 +7,7 @@ import { shiftBetween } from './dates/series.ts';
 import type { DayShift } from './kind.ts';
 import { strings } from './day-shift-strings.ts';
 import { inThisCentury } from '../../ui/today.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 function complete({ currentTarget }: Event): void {
   const input = currentTarget as HTMLInputElement;
@@ -26,7 +27,7 @@ export async function askForShift(firstDay: string): Promise<DayShift | undefine
         max="2999-12-31"
         value=${firstDay}
         @blur=${complete}
-        @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && complete(event)}
+        @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && !isInputMethodKey(event) && complete(event)}
     /></label>`,
   );
   const day = form?.get('day');

@@ -1,6 +1,5 @@
 /** What *Book for someone…* and *Answer for someone…* share. */
 import { html, type TemplateResult } from 'lit';
-import { groupBy } from '../../base/group-by.ts';
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { cleanGuestName } from '../../services/guest-links/answer.ts';
@@ -36,7 +35,7 @@ export function enteredLines(
     const guest = readGuest(document, id);
     return guest?.enteredBy === undefined || isWithdrawn(guest) ? [] : guest;
   });
-  const byMember = groupBy(entered, ({ id, enteredBy = '' }) =>
+  const byMember = Map.groupBy(entered, ({ id, enteredBy = '' }) =>
     directory.authorOf(writeOf(document, id), ['', 1, enteredBy]),
   );
   return [...byMember].map(([member, guests]) =>

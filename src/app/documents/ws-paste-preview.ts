@@ -7,6 +7,7 @@ import type { TablePreview } from './table-reader.ts';
 import { tablePreview } from './table-preview.ts';
 import { styles } from './import-panel.styles.ts';
 import { strings } from './table-preview-strings.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 @customElement('ws-paste-preview')
 class WsPastePreview extends LitElement {
@@ -25,7 +26,7 @@ class WsPastePreview extends LitElement {
     return html`<section
       class="preview"
       aria-label=${table.name}
-      @keydown=${({ key }: KeyboardEvent) => key === 'Escape' && answered()}
+      @keydown=${(event: KeyboardEvent) => event.key === 'Escape' && !isInputMethodKey(event) && answered()}
     >
       ${tablePreview({ table, layout, hasMore: false, change: next => (this.layout = next), accept: answered, stop: () => answered() })}
     </section>`;

@@ -26,6 +26,7 @@ import { focusCaret } from './preview/cell-editor.ts';
 import { cellMarks } from './preview/cell-marks.ts';
 import { shownIn } from './shown.ts';
 import { findStrings } from './strings.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 /** Matches are counted only up to here, since counting takes time on a long page. */
 const countMax = 1000;
@@ -193,6 +194,7 @@ class FindPanel implements Panel {
     return this.dom.querySelector('[main-field]');
   }
   #key(event: KeyboardEvent): void {
+    if (isInputMethodKey(event)) return;
     if (runScopeHandlers(this.#view, event, 'search-panel')) event.preventDefault();
     else if (event.key === 'Enter' && event.target === this.#field) {
       event.preventDefault();

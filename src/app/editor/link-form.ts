@@ -8,6 +8,7 @@ import { shownExcerpt } from '../../workspace/text/shown-text.ts';
 import { linkAt, linkTo, linkTextRange } from './link-edits.ts';
 import { addressAround } from './links.ts';
 import { linkFormStrings } from './strings.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 export const linkFormAsked = StateEffect.define();
 export const askForLink = (view: EditorView): void => view.dispatch({ effects: linkFormAsked.of(null) });
@@ -38,7 +39,7 @@ export function linkForm(view: EditorView, close: () => void): TemplateResult {
     } else write(href, text !== '' && text === label.trim() ? undefined : escapeInline(text || typed));
   };
   const key = (event: KeyboardEvent): void => {
-    if (event.key !== 'Escape') return;
+    if (event.key !== 'Escape' || isInputMethodKey(event)) return;
     event.preventDefault();
     event.stopPropagation();
     close();

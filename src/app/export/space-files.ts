@@ -31,11 +31,10 @@ import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { filesIfAny } from '../attachments/entrance.ts';
 import { reachableBlob } from '../attachments/sources.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import { blobOf } from './save-file.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 5000;
-/** Bytes are handed to the browser as a Blob this often, so that they leave the heap. */
-const partBytes = 8 * 1024 * 1024;
 /** Of the time that a backup of attached files takes, about this much is checking them. */
 const checkingShare = 0.3;
 
@@ -117,17 +116,7 @@ export async function toBackup(
     head: pointers.length === 0 ? undefined : encodePointers(pointers),
     progress: share => progress?.(checked + (1 - checked) * share),
   });
-  const parts: Blob[] = [];
-  const waiting: Uint8Array<ArrayBuffer>[] = [];
-  let waitingBytes = 0;
-  await writeTo(bytes => {
-    waiting.push(bytes as Uint8Array<ArrayBuffer>);
-    waitingBytes += bytes.length;
-    if (waitingBytes < partBytes) return;
-    parts.push(new Blob(waiting.splice(0)));
-    waitingBytes = 0;
-  });
-  return { file: new Blob([...parts, ...waiting], { type: 'application/octet-stream' }), missing, lacking };
+  return { file: held.length > 0 ? writeTo : await blobOf(writeTo), missing, lacking };
 }
 
 /**

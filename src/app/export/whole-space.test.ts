@@ -10,12 +10,14 @@ import { openSession, type TestSession } from '../testing/session.ts';
 import { exportSpace } from './exports.ts';
 import { decide, documentsOf, furnish, randomSpace, screensOf } from '../testing/random-space.ts';
 import { attachedTo, withAttachments } from './with-attachments.ts';
+import { blobOf } from './save-file.ts';
 
 async function exported(session: TestSession, name: string, format: 'markdown' | 'json') {
   const documents = documentsOf(session);
   const file = await exportSpace(session, name || (documents[0]?.shown ?? ''), documents, format);
   const files = await attachedTo(session, undefined, format);
-  return withAttachments(session, file, files, new AbortController().signal, () => undefined);
+  const whole = withAttachments(session, file, files, new AbortController().signal, () => undefined);
+  return { ...whole, blob: await blobOf(whole.content) };
 }
 
 async function imported(path: string, file: Blob): Promise<TestSession> {
@@ -62,7 +64,7 @@ test('a space comes back from a backup', { tags: 'slow' }, async () => {
       const session = await openSession('', 9);
       session.setProfile({ name: 'Cy', colour: 2 });
       session.metBefore.set(first.deviceId, { profile: first.profile(), metMs: 0 });
-      expect(await session.storage.importFile(backup!.file)).toMatchObject({ ok: true });
+      expect(await session.storage.importFile(await blobOf(backup!.file))).toMatchObject({ ok: true });
       decide(session);
       expect(await screensOf(session)).toEqual(await screensOf(first));
     }),

@@ -8,6 +8,7 @@ import { reachableBlob } from '../attachments/sources.ts';
 import { contentOf } from '../documents/by-kind.ts';
 import type { ListedDocument } from '../documents/documents-controller.ts';
 import type { SpaceSession } from '../session/space-session.ts';
+import type { FileContent, WriteTo } from '../session/storage-session.ts';
 import { manifestName, manifestOf } from '../documents/manifest.ts';
 import { fileNameOf, freeName } from '../documents/markdown-files.ts';
 import { relativePath } from './export-paths.ts';
@@ -15,11 +16,12 @@ import type { ExportedFile, Format } from './exports.ts';
 
 /** A zip file without the 64-bit extension ends at 4 GiB. */
 const zipBytesMax = 4e9;
-/** Chunks are handed to the browser as a Blob this often, so that they leave the heap. */
-const partBytes = 8 * 1024 * 1024;
+const readAtOnceBytes = 1024 * 1024;
 
-export interface WithAttachments extends ExportedFile {
-  /** Names of the files that are not in it: no reachable device has them, or they do not fit. */
+export interface WithAttachments {
+  readonly name: string;
+  readonly content: FileContent;
+  /** Once it is written: the names of the files that no reachable device has, or that do not fit. */
   readonly missing: readonly string[];
 }
 
@@ -49,26 +51,47 @@ function pathOf({ name }: SpaceFile, taken: Map<string, number>): string {
  */
 const sizesFollow = { flag: 4 };
 
-export async function withAttachments(
+export function withAttachments(
   session: SpaceSession,
   exported: ExportedFile,
   files: readonly SpaceFile[],
   signal: AbortSignal,
   progress: (done: number) => void,
-): Promise<WithAttachments> {
-  if (files.length === 0) return { ...exported, missing: [] };
-  const parts: Blob[] = [];
-  let chunks: Uint8Array<ArrayBuffer>[] = [];
-  let [bytes, handedBytes] = [0, 0];
-  const zip = new Zip((error, chunk, isLast) => {
+): WithAttachments {
+  const missing: string[] = [];
+  if (files.length === 0) return { name: exported.name, content: exported.blob, missing };
+  const name = fileNameOf(exported.name.replace(/\.\w+$/, ''), 'zip');
+  return {
+    name,
+    content: write => writeZip({ session, exported, files, signal, progress, missing }, write),
+    missing,
+  };
+}
+
+interface Zipping {
+  readonly session: SpaceSession;
+  readonly exported: ExportedFile;
+  readonly files: readonly SpaceFile[];
+  readonly signal: AbortSignal;
+  readonly progress: (done: number) => void;
+  readonly missing: string[];
+}
+
+async function writeZip(
+  { session, exported, files, signal, progress, missing }: Zipping,
+  write: Parameters<WriteTo>[0],
+): Promise<void> {
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  const zip = new Zip((error, chunk) => {
     if (error !== null) throw error;
     chunks.push(chunk);
     bytes += chunk.length;
-    if (!isLast && bytes - handedBytes < partBytes) return;
-    parts.push(new Blob(chunks));
-    [chunks, handedBytes] = [[], bytes];
   });
-  const [paths, taken, missing] = [new Map<string, string>(), new Map<string, number>(), [] as string[]];
+  const flush = async (): Promise<void> => {
+    for (const chunk of chunks.splice(0)) await write(chunk);
+  };
+  const [paths, taken] = [new Map<string, string>(), new Map<string, number>()];
   for (const [done, file] of files.entries()) {
     progress(done);
     const blob =
@@ -82,9 +105,10 @@ export async function withAttachments(
     const entry = Object.assign(new ZipPassThrough(pathOf(file, taken)), sizesFollow);
     paths.set(file.id, entry.filename);
     zip.add(entry);
-    for (let at = 0; at < blob.size; at += partBytes / 8) {
+    for (let at = 0; at < blob.size; at += readAtOnceBytes) {
       signal.throwIfAborted();
-      entry.push(new Uint8Array(await blob.slice(at, at + partBytes / 8).arrayBuffer()));
+      entry.push(new Uint8Array(await blob.slice(at, at + readAtOnceBytes).arrayBuffer()));
+      await flush();
     }
     entry.push(new Uint8Array(), true);
   }
@@ -114,6 +138,5 @@ export async function withAttachments(
     );
   }
   zip.end();
-  const name = fileNameOf(exported.name.replace(/\.\w+$/, ''), 'zip');
-  return { name, blob: new Blob(parts, { type: 'application/zip' }), missing };
+  await flush();
 }

@@ -7,13 +7,14 @@ import { kinds } from '../documents/by-kind.ts';
 import type { DocumentsView } from '../documents/documents-controller.ts';
 import type { Format } from './exports.ts';
 import { icons } from '../../ui/all-icons.ts';
-import { saveFile } from '../../ui/save-file.ts';
+import { saveFile } from './save-file.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { strings } from './strings.ts';
 import { styles } from './ws-export.styles.ts';
 import { showModal } from '../../ui/back.ts';
+import { saveStrings } from './save-strings.ts';
 
 const formats = Object.entries(strings.formats) as [Format, readonly [string, string]][];
 const isForRows = (format: Format): boolean => format === 'xlsx' || format === 'csv';
@@ -79,9 +80,10 @@ export class WsExport extends LitElement {
           : await exportDocument(session, document, format);
       const attached = await attachedTo(session, this.whole ? undefined : document, format);
       const progress = (done: number): void => void (this.message = strings.adding(done, attached.length));
-      const saved = file && (await withAttachments(session, file, attached, signal, progress));
-      if (saved !== undefined) saveFile(saved.name, saved.blob);
-      if (saved !== undefined && saved.missing.length > 0) this.message = strings.missing(saved.missing);
+      const whole = file && withAttachments(session, file, attached, signal, progress);
+      const isCancelled = whole !== undefined && (await saveFile(whole.name, whole.content)) === undefined;
+      if (isCancelled) this.message = saveStrings.cancelled;
+      else if (whole !== undefined && whole.missing.length > 0) this.message = strings.missing(whole.missing);
       else this.dialog.close();
     } catch (error) {
       if (!signal.aborted) console.error(error);

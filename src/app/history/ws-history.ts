@@ -25,6 +25,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { draftField, submitDraft } from '../../ui/field.ts';
 import '../people/ws-avatar.ts';
 import './ws-past.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 /** More are shown on request: each is compared with the one before it. */
 const periodsShown = 40;
@@ -159,7 +160,7 @@ export class WsHistory extends LitElement {
                 void this.#endNaming();
               }}
               @keydown=${(event: KeyboardEvent) => {
-                if (event.key !== 'Escape') return;
+                if (event.key !== 'Escape' || isInputMethodKey(event)) return;
                 event.stopPropagation();
                 void this.#endNaming();
               }}

@@ -37,6 +37,7 @@ import { finishBlocks } from '../technical/finish.ts';
 import { technicalStyles } from '../technical/styles.ts';
 import { hasUnseen, type UnseenRanges } from '../news/unseen/unseen-ranges.ts';
 import './ws-contents.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 /** Others' edits appear after a pause of this length … */
 const pauseMs = 1000;
@@ -260,7 +261,8 @@ export class WsReading extends LitElement {
       class=${blocks.length > blocksAtOnce ? 'long' : ''}
       @change=${(event: Event) => this.#tick(event)}
       @keydown=${(event: KeyboardEvent) => {
-        if (event.key === 'Escape' && !session.isReader) tell(this, 'reading-left');
+        if (event.key === 'Escape' && !isInputMethodKey(event) && !session.isReader)
+          tell(this, 'reading-left');
       }}
     >
       ${repeat(

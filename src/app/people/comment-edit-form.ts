@@ -6,6 +6,7 @@ import type { ContentSession } from '../session/space-session.ts';
 import { cardCommentLengthMax } from '../../workspace/model/card-comments.ts';
 import { editStrings } from './comment-edit-strings.ts';
 import './ws-mentions.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 /** By host: the key of the comment that is being edited in it. */
 const edited = new WeakMap<object, string>();
@@ -45,6 +46,7 @@ export function editForm(
     });
   };
   const keyDown = (event: KeyboardEvent): void => {
+    if (isInputMethodKey(event)) return;
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) submit(event);
     if (event.key !== 'Escape') return;
     event.preventDefault();

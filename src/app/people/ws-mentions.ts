@@ -6,6 +6,7 @@ import { peopleToMention, type MentionChoice } from './mention-choices.ts';
 import { frameStrings } from '../session/frame-strings.ts';
 import { linkChoices } from '../links/choices.ts';
 import { linkStrings } from '../links/strings.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 type Choice = MentionChoice & { readonly run?: () => void };
 
@@ -96,7 +97,7 @@ export class WsMentions extends LitElement {
 
   #key(event: KeyboardEvent): void {
     const [{ key }, { length }, choice] = [event, this.choices, this.choices[this.chosen]];
-    if (choice === undefined || event.isComposing) return;
+    if (choice === undefined || isInputMethodKey(event)) return;
     if (key === 'ArrowDown' || key === 'ArrowUp')
       this.chosen = (this.chosen + (key === 'ArrowUp' ? length - 1 : 1)) % length;
     else if ((key === 'Enter' || key === 'Tab') && !event.ctrlKey && !event.metaKey) this.#accept(choice);

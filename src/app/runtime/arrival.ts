@@ -75,10 +75,8 @@ function arrivalOf(route: Route | undefined, invitation: string | undefined): Ar
   if (program !== undefined && storedAside().length === 0)
     return { type: 'in-program', program, link, canStay: missing.length === 0 };
   if (missing.length > 0) return { type: 'unsupported', missing, link };
-  let block: (by: TabInTheWay) => void = () => undefined;
-  const blocked = new Promise<TabInTheWay>(resolve => (block = resolve));
-  let setOff = (): void => undefined;
-  const underWay = new Promise<void>(resolve => (setOff = resolve));
+  const { promise: blocked, resolve: block } = Promise.withResolvers<TabInTheWay>();
+  const { promise: underWay, resolve: setOff } = Promise.withResolvers<void>();
   const space = gather({ invited, named, route, blocked: block, underWay: setOff });
   // start.ts notices the failure and reports it.
   space.catch(() => undefined);

@@ -18,9 +18,9 @@ interface Early {
 
 export class EarlySockets {
   readonly #early = new Map<string, Early>();
-  #resolveOpened!: () => void;
+  readonly #opened = Promise.withResolvers<void>();
   /** Resolves when `first` has been sent on one of them. */
-  readonly opened = new Promise<void>(resolve => (this.#resolveOpened = resolve));
+  readonly opened = this.#opened.promise;
 
   open(urls: readonly string[]): void {
     for (const url of urls) {
@@ -37,7 +37,7 @@ export class EarlySockets {
     for (const { socket } of this.#early.values()) {
       const send = (): void => {
         socket.send(first);
-        this.#resolveOpened();
+        this.#opened.resolve();
       };
       if (socket.readyState === WebSocket.OPEN) send();
       else socket.onopen = send;

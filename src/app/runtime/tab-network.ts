@@ -48,8 +48,7 @@ export class TabNetwork {
     this.session = toHex(drawn);
     sockets.sendFirst(joinOf(keys.topic, this.session));
     const firstRoom = new Promise<Room>(resolve => (this.#enterFirst = resolve));
-    let opened!: (space: OpenedSpace) => void;
-    const space = new Promise<OpenedSpace>(resolve => (opened = resolve));
+    const { promise: space, resolve: opened } = Promise.withResolvers<OpenedSpace>();
     this.opened = opened;
     this.commitWorker = new CommitWorkerClient(() => new Worker(scriptUrl(workerUrl), { type: 'module' }));
     const begun = new Promise<void>(resolve => (this.#begin = resolve));

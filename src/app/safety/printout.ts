@@ -1,7 +1,7 @@
 /** A new recovery code on the screen, on paper, in a file and on the clipboard. */
 import { html, render, type TemplateResult } from 'lit';
 import '../export/print.css';
-import { saveFile } from '../../ui/save-file.ts';
+import { startDownload } from '../../ui/download.ts';
 import { strings as all } from './strings.ts';
 
 const strings = all.code;
@@ -33,7 +33,10 @@ export function printoutOf(code: string, fingerprint: string, signal: AbortSigna
     (currentTarget as Element).parentElement?.nextElementSibling?.replaceChildren(message);
   };
   const save = (): void =>
-    saveFile(strings.fileName, new Blob([`${[code, '', ...lines].join('\n')}\n`], { type: 'text/plain' }));
+    startDownload(
+      strings.fileName,
+      new Blob([`${[code, '', ...lines].join('\n')}\n`], { type: 'text/plain' }),
+    );
   return html`<p>${strings.about}</p>
     <output translate="no" aria-label=${strings.title}>${code}</output>
     <p>${strings.fingerprint(fingerprint)}</p>

@@ -5,7 +5,6 @@ import type { RestoredFiles } from '../../space/backup/attachments.ts';
 /** What this browser stores of all spaces, and how safely. */
 export interface StorageReading {
   readonly usedBytes: number;
-  readonly quotaBytes: number;
   /** The browser has promised not to clear it on its own. */
   readonly isProtected: boolean;
 }
@@ -13,8 +12,13 @@ export interface StorageReading {
 /** Gets the share of a long task that is done, from 0 to 1. */
 export type OnProgress = (share: number) => void;
 
+/** Makes a file piece by piece. */
+export type WriteTo = (write: (bytes: Uint8Array) => void | Promise<void>) => Promise<void>;
+/** A file with attachments need not fit into memory, so it is made while it is saved. */
+export type FileContent = Blob | WriteTo;
+
 export interface EncryptedCopy {
-  readonly file: Blob;
+  readonly file: FileContent;
   /** How many changes this device could not read. Above 0, the file is incomplete. */
   readonly missing: number;
   /** The names of the attached files that a backup lacks. */

@@ -30,8 +30,8 @@ export class LocalStorage extends EvictionGuard implements StorageSession {
   }
 
   async read(): Promise<StorageReading> {
-    const { usage = 0, quota = 0 } = await storageManager().estimate();
-    return { usedBytes: usage, quotaBytes: quota, isProtected: this.isProtected };
+    const { usage = 0 } = await storageManager().estimate();
+    return { usedBytes: usage, isProtected: this.isProtected };
   }
 
   compaction(): Compaction | undefined {

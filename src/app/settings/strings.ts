@@ -121,8 +121,7 @@ export const strings = {
 } as const;
 
 export const storageStrings = {
-  used: (used: number, all: number): string =>
-    t('settings.storage.used', '{used} used of {all}.', { used: bytesOf(used), all: bytesOf(all) }),
+  used: (used: number): string => t('settings.storage.used', '{used} used.', { used: bytesOf(used) }),
 
   safe: [
     t('settings.storage.safe.protected', 'Protected.'),
@@ -134,9 +133,6 @@ export const storageStrings = {
     { b: boldWarning },
   ),
   more: t('settings.storage.more', 'Storage and more'),
-  meter: t('settings.storage.meter', 'Storage used'),
-  usedOf: (used: number, all: number): string =>
-    t('settings.storage.usedOf', '{used} of {all}', { used: bytesOf(used), all: bytesOf(all) }),
   ask: t('settings.storage.ask', 'Ask the browser to keep it'),
   granted: t('settings.storage.granted', 'The browser will keep it.'),
   refused: t(
@@ -174,7 +170,9 @@ export const storageStrings = {
     yes: t('settings.storage.mayLack.yes', 'Back up the rest'),
   }),
   restore: t('settings.storage.restore', 'Restore from a file'),
-  savedAs: (name: string, bytes: number): string =>
+  downloading: (name: string, bytes: number): string =>
+    t('settings.storage.downloading', 'Download started: {name}, {bytes}.', { name, bytes: bytesOf(bytes) }),
+  written: (name: string, bytes: number): string =>
     t('settings.storage.savedAs', 'Saved as {name}, {bytes}.', { name, bytes: bytesOf(bytes) }),
   savedIncomplete: (name: string, missing: number): string =>
     t(

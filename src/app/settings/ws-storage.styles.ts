@@ -36,13 +36,6 @@ export const styles = css`
     width: 100%;
     accent-color: var(--thread);
   }
-  meter {
-    display: block;
-    width: 100%;
-    max-width: 360px;
-    height: 10px;
-    margin: 8px 0 12px;
-  }
   .actions,
   ul {
     display: flex;

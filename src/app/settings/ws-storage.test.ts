@@ -8,11 +8,12 @@ import { openSession } from '../testing/session.ts';
 import { takenSentence } from './strings.ts';
 import type { WsStorage } from './ws-storage.ts';
 import './ws-storage.ts';
+import { blobOf } from '../export/save-file.ts';
 
 let element: WsStorage;
 
 const ownBackup = async (): Promise<File> =>
-  new File([(await element.session!.storage.wholeSpace())!.file], 'backup.peerloom');
+  new File([await blobOf((await element.session!.storage.wholeSpace())!.file)], 'backup.peerloom');
 
 beforeEach(async () => {
   element = document.createElement('ws-storage');

@@ -8,7 +8,7 @@ import { truncate } from '../../base/shorten.ts';
 import { restoreDocument, type CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { restorableDocuments, shownTitleOf } from '../documents/deleted-documents.ts';
 import { fileNameOf } from '../documents/markdown-files.ts';
-import { saveFile } from '../../ui/save-file.ts';
+import { startDownload } from '../../ui/download.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { DocumentsSession, PeopleSession, SpaceSession } from '../session/space-session.ts';
 import {
@@ -29,6 +29,8 @@ import { deviceLabel, nameOfDevice } from '../people/device-name.ts';
 import { errorText } from '../status/error-strings.ts';
 import { today } from '../../ui/today.ts';
 import { holdTyping } from '../../ui/hold-typing.ts';
+import { saveFile } from '../export/save-file.ts';
+import { saveStrings } from '../export/save-strings.ts';
 
 type NameOf = (space: string, day: string) => string;
 
@@ -94,11 +96,11 @@ export class WsStorage extends LitElement {
         nameOf,
         missing + lacking.length > 0 ? 'incomplete.peerloom' : 'peerloom',
       );
-      saveFile(name, file);
+      const saved = await saveFile(name, file);
+      if (saved === undefined) return saveStrings.cancelled;
       this.needsLink = needsLink;
-      return missing > 0
-        ? storageStrings.savedIncomplete(name, missing)
-        : storageStrings.savedAs(name, file.size);
+      if (missing > 0) return storageStrings.savedIncomplete(saved.name, missing);
+      return storageStrings[saved.type](saved.name, saved.bytes);
     });
   }
   /** A long name is cut, so that the date still fits. */
@@ -107,7 +109,7 @@ export class WsStorage extends LitElement {
   }
   #saveLink(session: DocumentsSession & Pick<SpaceSession, 'shareLink'>): void {
     const text = storageStrings.linkFile(spaceNameOf(session), session.shareLink(), session.isReader);
-    saveFile(
+    startDownload(
       this.#fileName(session, storageStrings.linkName, 'txt'),
       new Blob([text], { type: 'text/plain' }),
     );
@@ -144,21 +146,12 @@ export class WsStorage extends LitElement {
     void this.#do(async () => storageStrings.carried[await session.storage.carry(file, text)]);
   }
 
-  #safety({ usedBytes, quotaBytes, isProtected }: StorageReading): TemplateResult {
-    const share = quotaBytes === 0 ? 0 : usedBytes / quotaBytes;
+  #safety({ usedBytes, isProtected }: StorageReading): TemplateResult {
     const [strong, rest] = storageStrings.safe;
     return html`<p>
-        ${storageStrings.used(usedBytes, quotaBytes)}
+        ${storageStrings.used(usedBytes)}
         ${isProtected ? html`<b class="safe">${strong}</b> ${rest}` : storageStrings.atRisk}
       </p>
-      <meter
-        aria-label=${storageStrings.meter}
-        min="0"
-        max="1"
-        high="0.9"
-        value=${share}
-        title=${storageStrings.usedOf(usedBytes, quotaBytes)}
-      ></meter>
       ${
         isProtected
           ? nothing

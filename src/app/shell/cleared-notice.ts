@@ -1,7 +1,6 @@
 /** Stores the space again if the browser clears its storage, says so, and offers a file. */
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { refillWhenCleared } from '../../space/services/refill.ts';
-import { saveFile } from '../../ui/save-file.ts';
 import { load, preload } from '../chunks.ts';
 import { noticeBeside, type Notice } from '../safety/ws-notice.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -29,8 +28,9 @@ export function watchClearing(session: SpaceSession, runtime: SpaceRuntime, besi
   const save = async (): Promise<void> => {
     // The documents are in memory, whereas a backup needs the whole log.
     const saved = await runtime.jobs.attempt('exporting the space', async () => {
-      const { name, blob } = await (await load.exportFiles()).exportRescue(session, spaceNameOf(session));
-      saveFile(name, blob);
+      const { exportRescue, saveFile } = await load.exportFiles();
+      const { name, blob } = await exportRescue(session, spaceNameOf(session));
+      await saveFile(name, blob);
     });
     if (!saved.ok || !isRefilled) show(!saved.ok);
   };

@@ -11,6 +11,7 @@ import { MediaController, phone, wide } from '../../ui/media-controller.ts';
 import { tell } from '../../ui/tell.ts';
 import type { WsSpace } from './ws-space.ts';
 import { holdTyping } from '../../ui/hold-typing.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 declare global {
   interface HTMLElementEventMap {
@@ -67,7 +68,7 @@ export class PanelsController {
 
   /** Escape closes the panel in which it is pressed. */
   #key(event: KeyboardEvent): void {
-    if (event.key !== 'Escape' || event.defaultPrevented) return;
+    if (event.key !== 'Escape' || event.defaultPrevented || isInputMethodKey(event)) return;
     const { rail, panel, network } = this.#space;
     const path = event.composedPath();
     if (path.includes(rail)) void this.showRail(false);

@@ -14,6 +14,7 @@ import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { strings } from './strings.ts';
 import { styles } from './ws-palette.styles.ts';
 import { showModal } from '../../ui/back.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 interface Item {
   readonly isDocument?: boolean;
@@ -109,7 +110,7 @@ export class WsPalette extends LitElement {
   }
 
   #key(event: KeyboardEvent, items: readonly Item[]): void {
-    if (event.isComposing) return;
+    if (isInputMethodKey(event)) return;
     const steps: Readonly<Record<string, number>> = {
       ArrowDown: this.chosen + 1,
       ArrowUp: this.chosen - 1 + items.length,

@@ -18,6 +18,7 @@ import { strings } from './strings.ts';
 import { styles } from './ws-search.styles.ts';
 import { listedFiles } from '../attachments/listed-files.ts';
 import { openFiles } from './ws-files-item.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 /** A location in a document. */
 export interface SearchLocation {
@@ -139,11 +140,12 @@ export class WsSearch extends LitElement {
   }
 
   #key(event: KeyboardEvent): void {
+    if (isInputMethodKey(event)) return;
     const { key } = event;
     const links = [...this.renderRoot.querySelectorAll<HTMLElement>('a')];
     const at = links.findIndex(link => link.matches(':focus'));
     if (key === 'Escape' && this.typed !== '') this.#clear();
-    else if (key === 'Enter' && event.target === this.input && !event.isComposing) void this.#openFirst();
+    else if (key === 'Enter' && event.target === this.input) void this.#openFirst();
     else if (key === 'ArrowDown') links[at + 1]?.focus();
     else if (key === 'ArrowUp' && at > 0) links[at - 1]?.focus();
     else if (key === 'ArrowUp' && at === 0) this.input.focus();

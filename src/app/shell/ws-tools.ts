@@ -22,6 +22,7 @@ import type { WsExport } from '../export/ws-export.ts';
 import type { WsPalette } from './ws-palette.ts';
 import type { WsShortcuts } from './ws-shortcuts.ts';
 import { holdTyping } from '../../ui/hold-typing.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 /** Whether the target is a text input. */
 function isText(target: EventTarget | undefined): boolean {
@@ -89,7 +90,7 @@ export class WsTools extends LitElement {
   }
 
   #key(event: KeyboardEvent, id: CommandId): void {
-    if (event.defaultPrevented || event.isComposing || event.getModifierState('AltGraph')) return;
+    if (event.defaultPrevented || isInputMethodKey(event) || event.getModifierState('AltGraph')) return;
     if (event.composedPath().some(one => one instanceof HTMLDialogElement)) return;
     const run = this.#all()[id];
     if (run === undefined) return;

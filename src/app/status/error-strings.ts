@@ -12,6 +12,11 @@ function sentenceOf(error: unknown): string {
       'error.historyAwaited',
       'That didn’t work: this device is still waiting for the history, which comes when a device that has it is online.',
     );
+  if (error instanceof Error && 'isTooLargeToHold' in error)
+    return t(
+      'error.tooLargeToHold',
+      'That didn’t work: this browser can’t hold a file this large. Close other tabs, or use Chrome or Edge on a computer.',
+    );
   return error instanceof DOMException && error.name === 'QuotaExceededError'
     ? t('error.diskFull', 'That didn’t work: this device’s disk is full.')
     : t('error.unknown', 'That didn’t work.');

@@ -64,7 +64,7 @@ export const strings = {
       'The link of the space “{name}”:\n\n{spaceLink}\n\nThe keep link of its vault:\n\n{keepLink}\n\nTo get the space back, open the first link in any browser, choose “I had this space before”, then\n“Fetch from a vault…”, and paste the second.\nRemoving someone or making a new link changes both links: save them again then.\n\nAnyone who has the first link can get into the space. Don’t give it to the person who runs the vault.\n',
       { name, spaceLink, keepLink },
     ),
-  saved: (name: string): string => t('vault.saved', 'Saved as {name}.', { name }),
+  saved: (name: string): string => t('vault.saved', 'Download started: {name}.', { name }),
   fromHere: t(
     'vault.fromHere',
     'This device adds what’s new every ten minutes, while the space is open here.',

@@ -3,7 +3,7 @@ import { LitElement, html, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, state } from 'lit/decorators.js';
 import { truncate } from '../../base/shorten.ts';
 import { fileNameOf } from '../documents/markdown-files.ts';
-import { saveFile } from '../../ui/save-file.ts';
+import { startDownload } from '../../ui/download.ts';
 import { spaceNameOf } from '../settings/space-name.ts';
 import type { DocumentsSession, ReplicaSession, SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
@@ -145,7 +145,7 @@ export class WsVault extends LitElement {
       const [space, spaceLink] = [spaceNameOf(session), session.shareLink()];
       if (spaceLink === '') return strings.noSpaceLink;
       const name = fileNameOf(strings.fileName(truncate(space, 50), today().date), 'txt');
-      saveFile(name, new Blob([strings.file(space, spaceLink, link)], { type: 'text/plain' }));
+      startDownload(name, new Blob([strings.file(space, spaceLink, link)], { type: 'text/plain' }));
       vault.linksSaved();
       // In a restricted space, the space's link works only where its access record is.
       if (keeper === 'this') void vault.bringUpToDate();

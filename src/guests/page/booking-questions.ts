@@ -15,6 +15,7 @@ import { nameField, nameOf } from './people.ts';
 import { peopleIn } from './sheet.ts';
 import { slotOf } from './slots.ts';
 import { strings } from './strings.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 /** For all of this browser's people, since one parent goes to each child's talk. */
 function warningsOf(client: GuestClient, content: SheetContent, slot: Slot): string[] {
@@ -74,7 +75,7 @@ function replyField(
   };
   // A reply is one line, which this field wraps.
   const submit = (event: KeyboardEvent): void => {
-    if (event.key !== 'Enter' || event.isComposing) return;
+    if (event.key !== 'Enter' || isInputMethodKey(event)) return;
     event.preventDefault();
     (event.target as HTMLTextAreaElement).form?.querySelector<HTMLElement>('.primary')?.click();
   };

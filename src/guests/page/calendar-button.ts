@@ -1,6 +1,6 @@
 /** The button that saves a date or a booking as a calendar file. */
 import { html, nothing, type TemplateResult } from 'lit';
-import { saveFile } from '../../ui/save-file.ts';
+import { startDownload } from '../../ui/download.ts';
 import { nodeHashOf } from '../../services/guest-links/answer.ts';
 import { calendarOf } from '../calendar.ts';
 import type { Item, View } from '../../services/guest-links/view.ts';
@@ -28,7 +28,7 @@ export function calendarButton(
       Date.now(),
       'items' in content ? content.description : '',
     );
-    saveFile(`${title || strings().untitled}.ics`, new Blob([text], { type: 'text/calendar' }));
+    startDownload(`${title || strings().untitled}.ics`, new Blob([text], { type: 'text/calendar' }));
   };
   // A page cannot tell whether its download was dropped. An app's "Open in browser" would leave the guest's key behind.
   return html`<button type="button" class="calendar" @click=${save}>

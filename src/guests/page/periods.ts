@@ -1,5 +1,5 @@
 /** Divides a long sheet into the weeks and days that its page shows one at a time (GUEST25). It is pure. */
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from './group-by.ts';
 
 /** A part with more slots than this is divided further. */
 export const slotsAtOnce = 12;

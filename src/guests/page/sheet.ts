@@ -1,7 +1,7 @@
 /** The slots of a sheet: equal buttons that say their free places, grouped by day and by name. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy } from './group-by.ts';
 import { formatDate } from '../../ui/format.ts';
 import { pageLanguage } from '../../ui/language.ts';
 import { wholeDay } from '../../ui/wall-dates.ts';

@@ -6,6 +6,7 @@ import { icons } from '../../ui/icons.ts';
 import { modules } from '../handbook.ts';
 import type { Entry, Listing, Story } from '../story.ts';
 import { errorMessage } from '../../base/errors.ts';
+import { isInputMethodKey } from '../../ui/input-method.ts';
 
 type Search = (text: string) => readonly Listing[];
 
@@ -174,7 +175,8 @@ export class LabList extends LitElement {
 
   override render(): TemplateResult {
     const open = (event: KeyboardEvent): void => {
-      if (event.key === 'Enter' && this.text.trim() !== '') void this.#openFirst();
+      if (event.key === 'Enter' && !isInputMethodKey(event) && this.text.trim() !== '')
+        void this.#openFirst();
     };
     return html`<button type="button" class="trigger" popovertarget="list" @click=${this.#toggle}>
         ${icons.search}Experiments

@@ -1,5 +1,5 @@
 /** Saves the Lab's pictures as files, for slides and papers. */
-import { saveFile } from '../../ui/save-file.ts';
+import { startDownload } from '../../ui/download.ts';
 import type { LabLoom } from '../../recording/diagram/lab-loom.ts';
 import { DiagramPicture } from '../../recording/diagram/diagram-picture.ts';
 import { EverySlant } from '../../recording/diagram/slants.ts';
@@ -34,5 +34,5 @@ function ofDiagram(diagram: LabLoom, ground: string): SVGElement {
 }
 
 export function savePicture(part: HTMLElement, name: string): void {
-  saveFile(`${name}.svg`, new Blob([pictureOf(part)], { type: 'image/svg+xml' }));
+  startDownload(`${name}.svg`, new Blob([pictureOf(part)], { type: 'image/svg+xml' }));
 }

@@ -34,8 +34,7 @@ export class Playground {
   #ownEvents: readonly NetworkEvent[] = [];
   /** The first app that has run, which has made the space. */
   #founder: RunningApp | undefined;
-  #founded: (app: RunningApp) => void = () => undefined;
-  readonly #founding = new Promise<RunningApp>(resolve => (this.#founded = resolve));
+  readonly #founding = Promise.withResolvers<RunningApp>();
 
   constructor(prefix: string, voters: VoterCount, notify: () => void) {
     this.#prefix = prefix;
@@ -57,7 +56,7 @@ export class Playground {
       firstStep: async () =>
         index === 0 && this.#founder === undefined
           ? { type: 'found', voters: this.voters }
-          : { type: 'join', invitation: (await this.#founding).invitation },
+          : { type: 'join', invitation: (await this.#founding.promise).invitation },
       started: (one, app) => this.#started(one, app),
       changed: one => this.#changed(one),
     });
@@ -65,7 +64,7 @@ export class Playground {
   }
   #started(device: FramedDevice, app: RunningApp): void {
     this.#founder ??= app;
-    this.#founded(app);
+    this.#founding.resolve(app);
     if (app.spaceId === this.#founder.spaceId) device.run(app);
     else device.leaveAlone(app);
     this.#applyFaults();

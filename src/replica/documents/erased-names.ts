@@ -4,7 +4,6 @@
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { contains } from '../../clocks/dotted-version-vector.ts';
 import { erasedPrefix, type Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -47,7 +46,7 @@ export const containerAt = (document: Document, { parent, key, kind }: Container
 /** The values that take the batch's edits under the names that it gives them. */
 function acceptingOf(batch: DocumentBatch, document: Document): Set<Container | undefined> {
   const edits = batch.entries.filter(entry => entry.type === 'edit');
-  const accepting = [...groupBy(edits, ({ container }) => containerAt(document, container))].filter(
+  const accepting = [...Map.groupBy(edits, ({ container }) => containerAt(document, container))].filter(
     ([container, entries]) =>
       container?.edited === true &&
       container.kind?.refuse(

@@ -1,5 +1,4 @@
 /** What an erasure of history changes for guests: it ends their links, and deletes what they have withdrawn (GUEST12). */
-import { groupBy } from '../../base/group-by.ts';
 import { isAnswerableKind } from '../../base/document-kinds.ts';
 import type { DescribedKind } from '../../base/stored-keys.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -24,7 +23,7 @@ export function guestErasures(
   if (!isAnswerableKind(kind)) return [];
   const [requests, waiting] = [document.map('wishes'), document.map('waiting')];
   // The ids of a guest's requests begin with the guest's, and that of a waiting entry with its request's.
-  const byGuest = (keys: readonly string[]) => groupBy(keys, key => key.slice(0, 32));
+  const byGuest = (keys: readonly string[]) => Map.groupBy(keys, key => key.slice(0, 32));
   const [requestsOf, entriesOf] = [byGuest(requests.keys()), byGuest(waiting.keys())];
   return readGuests(document)
     .filter(({ id }) => isAffected(id))

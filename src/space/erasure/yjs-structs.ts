@@ -2,7 +2,6 @@
  * Finds what Yjs deletes while it merges: a map entry that loses to a concurrent one, and whatever is written into
  * a deleted type. No stored delete set names these. It follows `Item.integrate` of Yjs.
  */
-import { groupBy } from '../../base/group-by.ts';
 import { lastWhere } from '../../base/search.ts';
 
 export type ItemId = readonly [client: number, clock: number];
@@ -33,10 +32,10 @@ export function rangeAt<Range extends Pick<Struct, 'clock' | 'end'>>(
 
 /** `hidden`: no later update can bring these back. `placeOf` is undefined while Yjs holds an item back. `stored` may overlap. */
 export function hiddenStructs(stored: readonly Struct[], isDeleted: (id: ItemId) => boolean) {
-  const byClient = groupBy(withoutOverlaps(stored), ({ client }) => client);
+  const byClient = Map.groupBy(withoutOverlaps(stored), ({ client }) => client);
   const find = ([client, clock]: ItemId): Struct | undefined => rangeAt(clock, byClient.get(client));
   const structs = [...byClient.values()].flat();
-  const dependents = groupBy(structs, ({ left, right, parent }) => {
+  const dependents = Map.groupBy(structs, ({ left, right, parent }) => {
     const anchor = left ?? right ?? parent;
     return typeof anchor === 'object' ? find(anchor) : 'top';
   });
@@ -94,9 +93,9 @@ function losersOf(
   places: ReadonlyMap<Struct | undefined, Place>,
 ): Set<Struct> {
   const losers = new Set<Struct>();
-  for (const rivals of groupBy(entries, entry => places.get(entry)).values()) {
+  for (const rivals of Map.groupBy(entries, entry => places.get(entry)).values()) {
     const sorted = rivals.toSorted((a, b) => (a.left?.[1] ?? 0) - (b.left?.[1] ?? 0) || b.client - a.client);
-    const children = groupBy(sorted, overwrittenBy);
+    const children = Map.groupBy(sorted, overwrittenBy);
     let last: Struct | undefined;
     for (let next = children.get(undefined)?.[0]; next !== undefined;) {
       const { client, end } = next;

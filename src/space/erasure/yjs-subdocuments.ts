@@ -2,7 +2,6 @@
 import { toHex } from '../../base/bytes.ts';
 import { Writer } from '../../base/codec.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { groupBy } from '../../base/group-by.ts';
 import type { DocumentId, SpaceId } from '../../base/ids.ts';
 import { namedDocumentIdOf } from '../names.ts';
 import { roomDocumentOf, roomMap, roomNameKey, updatesMap, subdocumentOf } from '../yjs/names.ts';
@@ -42,7 +41,7 @@ export function tidySubdocuments(editor: Editor): void {
   const { documents, spaceId } = editor.space;
   for (const id of removedSubdocuments(documents, spaceId)) {
     const { structs } = readYjs(documents.document(id));
-    const byClient = groupBy(structs, ({ client }) => client);
+    const byClient = Map.groupBy(structs, ({ client }) => client);
     // The time 0, no structs, and a delete set with one range for each client.
     const writer = new Writer().byte(0).byte(0).varUint(byClient.size);
     for (const [client, own] of byClient)

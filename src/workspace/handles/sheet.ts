@@ -22,7 +22,6 @@ import type { OpId } from '../../crdt/context.ts';
 import { JournalCursor } from '../../crdt/journal.ts';
 import { NodeIndex } from '../../crdt/views/name-index.ts';
 import { sameOr, shared } from '../../base/sharing.ts';
-import { groupBy } from '../../base/group-by.ts';
 import { datedTitle, decodeSpan, identityOf } from '../../base/time-span.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import {
@@ -289,7 +288,7 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
   protected read(): SheetSnapshot {
     const sheet = this.#sheet();
     const directory = this.context.directory();
-    const requests = groupBy(sheet.requests.toSorted(earlier), ({ resource }) => resource);
+    const requests = Map.groupBy(sheet.requests.toSorted(earlier), ({ resource }) => resource);
     const slots = sheet.slots.map(slot =>
       this.#snapshotOf(slot, requests.get(slot.resource) ?? [], directory),
     );

@@ -3,7 +3,6 @@
  * that was deleted concurrently. The state cannot tell: a tree keeps only the winning value (TREE6),
  * and a later rename clears a register's siblings. The log can, whichever version wrote it.
  */
-import { groupBy } from '../../base/group-by.ts';
 import type { DeviceId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -56,7 +55,7 @@ export function lossesIn(logged: readonly LoggedEdit[], context: LogContext): re
   const edits = new Edits(context.catalogueId);
   for (const edit of logged) edits.read(edit);
   // A document's notes share the start of its id.
-  const work = groupBy(edits.work, ({ documentId }) => noteIdPrefix(documentId));
+  const work = Map.groupBy(edits.work, ({ documentId }) => noteIdPrefix(documentId));
   return [
     ...[...edits.registers.values()].flatMap(register => overwritten(register, context)),
     ...edits.deletions.flatMap(deletion => swallowed(deletion, work, context)),

@@ -1,5 +1,4 @@
 /** Selects the entries of the Review panel that still need a decision. */
-import { groupBy } from '../../base/group-by.ts';
 import { assertNever } from '../../base/assert.ts';
 import { cleanTitle } from '../../base/values.ts';
 import { Note } from '../model/notes.ts';
@@ -20,7 +19,7 @@ export function noteOf(session: Session, { target: { documentId, node } }: Revie
  * at every keystroke, so a title is also left out if a longer one continues it.
  */
 export function openEntries(session: Session, entries: readonly ReviewEntry[]): readonly ReviewEntry[] {
-  const alike = groupBy(
+  const alike = Map.groupBy(
     entries,
     ({ target, type }) => `${targetKey(target)} ${type === 'shortened-title' ? 'title' : type}`,
   );

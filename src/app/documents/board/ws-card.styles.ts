@@ -13,7 +13,8 @@ export const styles = css`
     padding: 6px 0;
     border: 0;
     background: none;
-    font: 600 20px/28px var(--read);
+    --field-size: 20px;
+    font: 600 var(--field-size) / 28px var(--read);
   }
   .title:focus-visible {
     outline: none;

@@ -12,7 +12,6 @@ import {
   sharesReplies,
 } from '../../../services/bookings/sign-up.ts';
 import { replyReader } from '../../../guests/members/guest-requests.ts';
-import { groupBy } from '../../../base/group-by.ts';
 import { descriptionOf } from '../../../workspace/model/description.ts';
 import type { ValuesSession } from '../../session/document-session.ts';
 import type { Part } from '../search-parts.ts';
@@ -120,7 +119,7 @@ export function asJson(session: ContentSession, documentId: DocumentId): Readonl
   const factsOf = factsOn(session, documentId, sheet);
   const { document } = session.valuesOf(documentId);
   const replyTo = replyReader(document);
-  const replies = groupBy(
+  const replies = Map.groupBy(
     [...sheet.requests.filter(one => isOpen(one, session.group)), ...waitersOn(session, documentId)].flatMap(
       ({ name, who, resource }) => {
         const reply = replyTo(singleAttemptOf(name) ?? name);

@@ -3,7 +3,7 @@ import { confirmedOf, type BookingSheet, type Decisions } from '../../../service
 import type { Document } from '../../../crdt/document/document.ts';
 import { replyReader } from '../../../guests/members/guest-requests.ts';
 import { plainName } from '../../../services/guest-links/records.ts';
-import { saveFile } from '../../../ui/save-file.ts';
+import { startDownload } from '../../../ui/download.ts';
 import { tell } from '../../../ui/tell.ts';
 import { wallTime, type TimeSpan } from '../../../base/time-span.ts';
 import type { MenuItem } from '../../../ui/ws-menu.ts';
@@ -61,7 +61,7 @@ export function listItems(host: HTMLElement, editing: Editing, sheet: BookingShe
     void import('../../../workspace/export/csv.ts').then(
       // Excel needs the byte order mark to read UTF-8.
       ({ csvOf }) =>
-        saveFile(
+        startDownload(
           `${shown}.csv`,
           new Blob(['\ufeff', csvOf(bookingsTable(values.document, sheet, session.group))], {
             type: 'text/csv',
@@ -74,7 +74,7 @@ export function listItems(host: HTMLElement, editing: Editing, sheet: BookingShe
     void import('../spreadsheets.ts')
       .then(({ workbookOf }) => workbookOf([bookingsTable(values.document, sheet, session.group)]))
       .then(
-        workbook => saveFile(`${shown}.xlsx`, workbook),
+        workbook => startDownload(`${shown}.xlsx`, workbook),
         (error: unknown) => reportUnloaded(host, error),
       );
   return [

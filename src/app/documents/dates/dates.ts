@@ -1,6 +1,6 @@
 /** What sheets and polls use of this folder. Temporal and ical.js are loaded with their first use. */
 import type { ReactiveElement } from 'lit';
-import { saveFile } from '../../../ui/save-file.ts';
+import { startDownload } from '../../../ui/download.ts';
 import { tell } from '../../../ui/tell.ts';
 import type {} from '../../status/remark-controller.ts';
 import type { CalendarEvent } from './icalendar.ts';
@@ -36,7 +36,7 @@ export function takeCalendars(host: ReactiveElement, add: (calendar: File) => vo
 export function downloadCalendar(host: HTMLElement, name: string, events: readonly CalendarEvent[]): void {
   import('./icalendar.ts').then(
     ({ writeCalendar }) =>
-      saveFile(`${name}.ics`, new Blob([writeCalendar(events, Date.now())], { type: 'text/calendar' })),
+      startDownload(`${name}.ics`, new Blob([writeCalendar(events, Date.now())], { type: 'text/calendar' })),
     (error: unknown) => reportUnloaded(host, error),
   );
 }

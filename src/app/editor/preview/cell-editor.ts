@@ -34,6 +34,7 @@ import { CellSelection, copiedCells } from './cell-selection.ts';
 import { changeOfField, CaretText, asCell, contentOfField, inOneCell, typedInCell } from './cell-text.ts';
 import { caretCell, elementOfCell, ordersField, redrawAround } from './tables.ts';
 import { contentStrings } from '../content-strings.ts';
+import { isInputMethodKey } from '../../../ui/input-method.ts';
 
 /** The scope of key bindings that also work in a cell. */
 export const cellKeys = 'cell';
@@ -386,7 +387,7 @@ class CellEditor {
   #key(event: KeyboardEvent): void {
     const view = this.#view;
     const cell = caretCell(view.state);
-    if (cell === undefined || event.isComposing) return;
+    if (cell === undefined || isInputMethodKey(event)) return;
     this.#select();
     if (!this.#runKey(event, cell)) return;
     event.preventDefault();

@@ -13,7 +13,7 @@ import '../../../recording/diagram/lab-events.ts';
 import '../../../recording/diagram/lab-loom.ts';
 import { Related } from '../../../recording/diagram/related.ts';
 import { Timeline, type Happening } from '../../../recording/diagram/timeline.ts';
-import { saveFile } from '../../../ui/save-file.ts';
+import { startDownload } from '../../../ui/download.ts';
 import type { PeopleSession, SpaceSession } from '../../session/space-session.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { keysFirst } from '../../../ui/keys-first.ts';
@@ -115,7 +115,7 @@ export class WsLoom extends LitElement {
   #save(recording: Recording): void {
     const experiment = { ...recording.experiment, devices: this.#named() };
     const log = shivizLog({ ...recording, experiment });
-    saveFile('last-minute.shiviz.log', new Blob([log], { type: 'text/plain' }));
+    startDownload('last-minute.shiviz.log', new Blob([log], { type: 'text/plain' }));
   }
 
   #picture(timeline: Timeline): TemplateResult {

@@ -1,5 +1,4 @@
 /** Shortest cycles in a directed graph whose nodes are the numbers below `size`. */
-import { groupBy } from '../../../base/group-by.ts';
 
 export interface Edge {
   readonly from: number;
@@ -24,8 +23,8 @@ export function shortestCycle<E extends Edge>(
   const usable = all.filter(edge => closing(edge) || others(edge));
   const component = components(size, usable);
   const edges = usable.filter(({ from, to }) => component[from] === component[to]);
-  const outgoing = groupBy(edges.filter(others), ({ from }) => from);
-  const entering = groupBy(edges.filter(closing), ({ to }) => to);
+  const outgoing = Map.groupBy(edges.filter(others), ({ from }) => from);
+  const entering = Map.groupBy(edges.filter(closing), ({ to }) => to);
   // A state is 2 * node, plus 1 if a closing edge led there and the next must be of another kind.
   const searchedFrom = new Int32Array(2 * size).fill(-1);
   let best: readonly E[] | undefined;
@@ -69,7 +68,7 @@ function pathTo<E>(last: Step<E>): E[] {
 
 /** Each node's strongly connected component (Kosaraju). Iterative, since paths have thousands of nodes. */
 function components(size: number, edges: readonly Edge[]): Int32Array {
-  const [outgoing, entering] = [groupBy(edges, ({ from }) => from), groupBy(edges, ({ to }) => to)];
+  const [outgoing, entering] = [Map.groupBy(edges, ({ from }) => from), Map.groupBy(edges, ({ to }) => to)];
   const isVisited = new Uint8Array(size);
   const finished: number[] = [];
   for (let root = 0; root < size; root++) {

@@ -2,7 +2,6 @@
  * Judges a history of the `kafka` workload, one log at a time. Offsets state the order of a log, so no
  * search is needed. They may have gaps, and a poll may stop early, but it may not skip a message.
  */
-import { groupBy } from '../../../base/group-by.ts';
 import type { RunFailure } from '../failure.ts';
 import { isDefiniteError, show, type Body } from '../protocol.ts';
 import { failureAt, isOk, type Call } from './workload.ts';
@@ -102,7 +101,7 @@ function checkSendOrder({ key, sends }: Log): RunFailure | undefined {
 
 /** A poll returns consecutive messages, from the first at or after the requested offset. */
 function checkPolls({ key, polls, sightings }: Log): RunFailure | undefined {
-  const log = [...groupBy(sightings, ({ offset }) => offset).values()]
+  const log = [...Map.groupBy(sightings, ({ offset }) => offset).values()]
     .map(([first]) => first as Sighting)
     .sort((a, b) => a.offset - b.offset);
   const predecessors = new Map(log.map(({ offset }, at) => [offset, log[at - 1]]));
@@ -157,7 +156,7 @@ function checkCommits({ key, commits, lists }: Log): RunFailure | undefined {
 
 export function checkLogs(calls: readonly Call[]): RunFailure | undefined {
   const uses = calls.flatMap(call => keysOf(call).map(key => ({ key, call })));
-  for (const [key, ofKey] of groupBy(uses, use => use.key)) {
+  for (const [key, ofKey] of Map.groupBy(uses, use => use.key)) {
     const log = logOf(
       key,
       ofKey.map(({ call }) => call),

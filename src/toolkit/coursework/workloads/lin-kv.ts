@@ -4,7 +4,6 @@
  * Even keys are used as Maelstrom does: one at a time, for long, with the values 0 to 4. There the next
  * write hides a lost one. So odd keys get a few unique values each, and are then only read.
  */
-import { groupBy } from '../../../base/group-by.ts';
 import {
   casModel,
   checkLinearizable,
@@ -159,7 +158,7 @@ export const linKv: Workload = {
   answerCodes,
   check(calls) {
     let undecided: RunFailure | undefined;
-    for (const ofKey of groupBy(calls, ({ request }) => request.key).values()) {
+    for (const ofKey of Map.groupBy(calls, ({ request }) => request.key).values()) {
       const failure = checkKey(ofKey);
       if (failure?.kind === 'not-linearizable') return failure;
       undecided ??= failure;

@@ -1,5 +1,4 @@
 /** Transactions on registers or on lists, judged by the checker of `peerloom/consistency`. */
-import { groupBy } from '../../../base/group-by.ts';
 import type { RecordedTransaction } from '../../consistency/index.ts';
 import {
   checkTransactions,
@@ -57,7 +56,7 @@ function checkLevel(calls: readonly Call[], level: IsolationLevel): RunFailure |
 /** Most levels allow any read to be stale, so a store that forgets everything would satisfy them. */
 function checkDurability(calls: readonly Call[]): RunFailure | undefined {
   const committed = calls.filter(isOk);
-  const finalReads = groupBy(
+  const finalReads = Map.groupBy(
     committed.flatMap(call =>
       call.isFinal ? opsOf(call.reply).map(([, key, value]) => ({ call, key, value })) : [],
     ),

@@ -3,7 +3,6 @@
  * receive that text in different portions, so each entry names its characters, and the Review panel joins the
  * entries of a row.
  */
-import { groupBy } from '../../../base/group-by.ts';
 import type { DocumentId, DeviceId, ReplicaId } from '../../../base/ids.ts';
 import { opKey, type OpId } from '../../../crdt/context.ts';
 import type { KnownText } from '../../../crdt/text/deleted-text.ts';
@@ -54,7 +53,7 @@ export function displacedIn(text: Text, entries: readonly ReviewEntry[]): Displa
     }
   }
   const sorted = [...characters.values()].sort((a, b) => compareIds(text, a.id, b.id));
-  return [...groupBy(sorted, ({ cell }) => cellKey(cell)).values()]
+  return [...Map.groupBy(sorted, ({ cell }) => cellKey(cell)).values()]
     .flatMap(pieces => (pieces[0] ? { cell: pieces[0].cell, pieces } : []))
     .filter(one => displacedTextOf(one) !== '');
 }
@@ -67,7 +66,7 @@ export function joinDisplaced(
   entries: readonly ReviewEntry[],
 ): ReviewEntry[] {
   const inCells = entries.filter(({ type }) => type === 'cell');
-  const rows = groupBy(inCells, ({ key }) => key.split(' ', 3).join(' '));
+  const rows = Map.groupBy(inCells, ({ key }) => key.split(' ', 3).join(' '));
   const joined = [...rows.values()].flatMap(parts => {
     const first = parts.find(({ text }) => text.trim() !== '');
     const documentId = first?.target.documentId;

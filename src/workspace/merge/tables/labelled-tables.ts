@@ -3,7 +3,6 @@
  * that ties a pipe to its table, row and column. It stays on the pipe's tombstone, so a pipe is either shown
  * or deleted (src/space/tables/labels.ts).
  */
-import { groupBy } from '../../../base/group-by.ts';
 import type { Text } from '../../../crdt/text/text.ts';
 import { closingColumn, labelsOf, pipesOf, type Pipe } from '../../../space/tables/labels.ts';
 import { lineAt, pipesIn } from '../../../space/tables/syntax.ts';
@@ -23,7 +22,7 @@ export class LabelledTables {
     this.markdown = text.toString();
     this.#loose = labelsOf(text).loose;
     const pipes = pipesOf(text).filter(({ at, isShown }) => !isShown || this.markdown[at] === '|');
-    this.tables = groupBy(pipes, ({ table }) => table);
+    this.tables = Map.groupBy(pipes, ({ table }) => table);
     this.shownAt = new Map(pipes.filter(({ isShown }) => isShown).map(pipe => [pipe.at, pipe]));
   }
 

@@ -3,7 +3,6 @@
  * and its marks have landed. Each edit that changed the kind of that line on its author's screen has **chosen** a
  * kind. The line has a kind that nobody has overruled by a later choice.
  */
-import { groupBy } from '../../../base/group-by.ts';
 import { marksOf, prefixOf } from '../../text/line-marks.ts';
 import { isRow } from '../markup/layout.ts';
 import { removeObstacles } from '../markup/restore-blocks.ts';
@@ -39,7 +38,7 @@ export function withOwnMarks(restored: readonly Unit[], { chars, roles, familyOf
   const isWord = (unit: Unit): unit is Char => isChar(unit) && !isBlank(unit) && !roles.has(unit);
   const survivors = new Set(restored.filter(isWord).map(familyOf));
   /** The indexes of each character with its copies. */
-  const places = groupBy(chars.keys(), at => familyOf(chars[at] as Char));
+  const places = Map.groupBy(chars.keys(), at => familyOf(chars[at] as Char));
   const placesOf = (char: Char): number[] => places.get(familyOf(char)) ?? [];
   /** The breaks and marks from two lines above the index `at` up to it. */
   const marksNear = (at: number): Char[] => {

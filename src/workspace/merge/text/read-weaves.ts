@@ -3,7 +3,6 @@
  * A **weave** has the lines' characters, deleted ones included, each with the edits that inserted and deleted
  * it (weave.ts).
  */
-import { groupBy } from '../../../base/group-by.ts';
 import { linesOf } from '../markup/lines.ts';
 import type { DocumentId } from '../../../base/ids.ts';
 import { runsOf } from '../../../crdt/text/deleted-text.ts';
@@ -177,7 +176,7 @@ function charsIn(
 function woven(regions: readonly Char[][], edits: readonly Edit[], log: Replica): Char[][] | undefined {
   const copies = regions.map(chars => chars.map((char): Char => ({ ...char, deletedBy: [] })));
   const byId = new Map<string, Map<number, Char>>();
-  for (const [author, own] of groupBy(copies.flat(), ({ id }) => id.replicaId))
+  for (const [author, own] of Map.groupBy(copies.flat(), ({ id }) => id.replicaId))
     byId.set(author, new Map(own.map(char => [char.id.counter, char])));
   const note = (op: TextOp, edit?: Edit): void => {
     const [{ replicaId, counter }, length] = charsOf(op);
@@ -274,7 +273,7 @@ export function weavesOf(
 function readDeleted(chars: readonly Char[], log: Replica, note: (op: TextOp) => void): boolean {
   const textless = chars.filter(({ text }) => text === '').sort((a, b) => a.id.counter - b.id.counter);
   // By author, the latest last.
-  const missing = groupBy(textless, ({ id }) => id.replicaId);
+  const missing = Map.groupBy(textless, ({ id }) => id.replicaId);
   for (let logIndex = log.delivered.length - 1; logIndex >= 0 && missing.size > 0; logIndex--) {
     const batch = log.delivered.at(logIndex);
     if (batch === undefined) {

@@ -12,6 +12,8 @@ import {
   afterPortal,
   afterSilence,
   flap,
+  orInfinity,
+  recoveryMsMax,
   speedOf,
   speeds,
   timeTransfer,
@@ -138,7 +140,7 @@ export async function keysBesideFile(cell: Cell): Promise<void> {
   const delaysMs: number[] = [];
   for (const endMs = Date.now() + 30_000; Date.now() < endMs;) {
     const typedMs = Date.now();
-    delaysMs.push((await pass(ana, bo)) - typedMs);
+    delaysMs.push((await orInfinity(recoveryMsMax, pass(ana, bo))) - typedMs);
     await wait(700);
   }
   cell.add('key, p95', 'ms', quantile(delaysMs, 0.95));

@@ -5,6 +5,7 @@
 import { PuppetWriter, startFirefox } from '../support/puppets.ts';
 import { expect, needs, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
+import { allowPageError } from '../support/page-errors.ts';
 
 const preferences = {
   'media.peerconnection.ice.loopback': true,
@@ -36,26 +37,32 @@ function noteChannels(): void {
 }
 const heardIn = (): string[] => [...new Set((globalThis as { heard?: string[] }).heard)].sort();
 
-test('each channel of a direct link carries frames both ways @slow', async ({ browser, server }) => {
+test('each channel of a direct link carries frames @slow', async ({ browser, server }) => {
   const program = process.env.PEERLOOM_OLDEST_FIREFOX;
   if (program === undefined) needs('firefox-esr');
+  // Puppeteer's own script fails so while an older Firefox navigates.
+  allowPageError(/__bidi_args/);
   const firefox = await startFirefox(undefined, preferences, program);
   try {
     const context = await browser.newContext();
     await context.addInitScript(noteChannels);
     const ana = await Writer.open(context, server.url, 'Ana');
     await ana.type('Club');
-    const bo = await PuppetWriter.open(firefox, await ana.shareLink(), page =>
-      page.evaluateOnNewDocument(noteChannels),
-    );
-    const channels = ['control', 'data', 'outbox'];
+    const bo = await PuppetWriter.open(firefox, await ana.shareLink(), page => {
+      // These versions do not report the end of this navigation.
+      page.goto = url =>
+        page.evaluate(to => void setTimeout(() => location.assign(to)), url).then(() => null);
+      return Promise.resolve();
+    });
+    await bo.page.evaluate(noteChannels);
+    await ana.page.reload();
+    await ana.ready();
     await expect(async () => {
       await ana.append(' a');
       await bo.append(' b');
-      expect([await ana.page.evaluate(heardIn), await bo.page.evaluate(heardIn)]).toEqual([
-        channels,
-        channels,
-      ]);
+      expect(await bo.page.evaluate(heardIn)).toEqual(['control', 'data', 'outbox']);
+      // An older Firefox cannot hand a channel to a Worker, so it has no outbox of its own.
+      expect(await ana.page.evaluate(heardIn)).toEqual(expect.arrayContaining(['control', 'data']));
     }).toPass({ timeout: 90_000 });
     await expect.poll(async () => (await bo.text()) === (await ana.text())).toBe(true);
   } finally {

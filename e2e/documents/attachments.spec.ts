@@ -23,6 +23,7 @@ import { innerEndOf } from '../../src/sync/backup.ts';
 import { expect, test } from '../support/test.ts';
 import { withoutWebRtc } from '../network/without-webrtc.ts';
 import { allEqual, Writer } from '../support/writer.ts';
+import { refuseFilePieces } from '../support/full-disk.ts';
 
 const MB = 1e6;
 const open = async (browser: Browser, url: string, name: string): Promise<Writer> =>
@@ -214,15 +215,11 @@ test('files are dropped and pasted; sound plays in place, HTML and SVG only down
   await expect(boxOf(ana, 'Logo.svg')).toContainText('Safe: on this device');
   expect(await asksBeforeClosing(ana)).toBe(false);
 
-  await page.evaluate(
-    () => (navigator.storage.estimate = () => Promise.resolve({ quota: 200 * 2 ** 20 + 1e6, usage: 0 })),
-  );
+  await refuseFilePieces(page);
   await choose(ana, () => files.getByRole('button', { name: 'Add files…' }).click(), [
     sample('Big.iso', 2 * MB),
   ]);
-  await expect(files.getByRole('alert')).toHaveText(
-    'Big.iso has 2.0 MB, and this device has room for 1.0 MB.',
-  );
+  await expect(files.getByRole('alert')).toHaveText('This device ran out of room for Big.iso.');
 
   await ana.kept();
   await page.reload();

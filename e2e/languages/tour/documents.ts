@@ -1,6 +1,7 @@
 /** Journeys through each kind of document, its guests' page, and importing. */
 import { sound } from '../../documents/attached.ts';
 import type { Journey, Tour } from './tour.ts';
+import { refuseFilePieces } from '../../support/full-disk.ts';
 
 export const writing: Journey = async tour => {
   const { page } = tour;
@@ -176,14 +177,16 @@ export const importing: Journey = async tour => {
 
   const addFile = async (name: string): Promise<void> => {
     const [chooser] = await Promise.all([page.waitForEvent('filechooser'), tour.press('Add files…')]);
-    await chooser.setFiles(sound(name));
+    // The same content would need no room.
+    const { buffer, ...file } = sound(name);
+    await chooser.setFiles({ ...file, buffer: Buffer.concat([buffer, Buffer.from(name)]) });
   };
   await tour.command('Files');
   await addFile('5.wav');
   await tour.look('files', tour.dialog.getByText('5.wav').first());
   await tour.press('*: more');
   await tour.lookAndLeave('file-menu', page.getByRole('menu'));
-  await page.evaluate(() => (navigator.storage.estimate = async () => ({ quota: 1, usage: 1 })));
+  await refuseFilePieces(page);
   await addFile('6.wav');
   await tour.lookAndLeave('no-room', page.locator('ws-adding').getByRole('alert').first());
 

@@ -133,6 +133,8 @@ export const theme = EditorView.theme({
       background: 'var(--selection) !important',
     },
   },
+  // An iPhone zooms into a smaller field. A table's cell is one while it is open.
+  '@media (pointer: coarse)': { 'input, .md-table-box table': { fontSize: '16px !important' } },
   '@media (max-width: 699px)': {
     '.md-h1, .md-title:first-child': { fontSize: '27px', lineHeight: '34px' },
   },

@@ -31,8 +31,8 @@ const small = Prec.high(
   EditorView.theme({
     '.cm-scroller': { fontFamily: 'var(--ui)', fontSize: '15px', lineHeight: '24px' },
     '.cm-content': { padding: '6px 0', minHeight: '100px' },
-    // Room for the toolbar.
-    '@media (pointer: coarse)': { '.cm-content': { paddingBottom: '56px' } },
+    // Room for the toolbar, and a size into which an iPhone does not zoom.
+    '@media (pointer: coarse)': { '.cm-content': { paddingBottom: '56px', fontSize: '16px' } },
     '.md-h1, .md-h2, .md-h3': { fontSize: '17px', lineHeight: '24px' },
   }),
 );

@@ -127,6 +127,19 @@ test('[NET91] a socket that is suspected is asked at once, and replaced when it 
   expect(states.at(-1)).toBe('unreachable');
 });
 
+test('[NET91] outages between which a quiet socket has worked do not lengthen its deadline', () => {
+  for (let outage = 0; outage < 6; outage++) {
+    const end = welcomed();
+    end.heard.length = 0;
+    vi.advanceTimersByTime(1500);
+    if (end.heard.length > 0) end.say({ type: 'pong' });
+    vi.advanceTimersByTime(1500);
+    client.probe(1500);
+    vi.advanceTimersByTime(3500);
+    expect(end.isClosed).toBe(true);
+  }
+});
+
 /** The times between calls during five minutes. */
 function pausesMs(onCall: (end: ServerEnd) => unknown): number[] {
   welcomed().onclose?.();

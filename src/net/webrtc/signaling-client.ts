@@ -68,6 +68,7 @@ export class SignalingClient {
   #welcomedMs: number | undefined;
   #receivedMs = -Infinity;
   #pongTimer: ReturnType<typeof setTimeout> | undefined;
+  #provingTimer: ReturnType<typeof setTimeout> | undefined;
   #pingTimer: ReturnType<typeof setInterval> | undefined;
   /** When the socket is given up unless a pong comes. A later ping never postpones that. */
   #pongDueMs = Infinity;
@@ -204,6 +205,9 @@ export class SignalingClient {
     this.#dialer.reset();
     clearInterval(this.#pingTimer);
     this.#pingTimer = setInterval(() => this.#ping(pongDeadline.minMs), pingEveryMs);
+    // Beside direct links a socket is quiet, and only a pong can prove it.
+    if (this.#pongTimeouts > 0)
+      this.#provingTimer = setTimeout(() => this.#ping(pongDeadline.maxMs), provenAfterMs);
     // The first ping measures the line.
     this.#ping(pongDeadline.maxMs);
     this.#events.state('connected');
@@ -229,6 +233,7 @@ export class SignalingClient {
 
   #disconnect(): void {
     clearTimeout(this.#pongTimer);
+    clearTimeout(this.#provingTimer);
     clearInterval(this.#pingTimer);
     if (this.#socket !== undefined) closeSocket(this.#socket);
     this.#socket = this.#welcomedMs = this.#retryAfterMs = undefined;

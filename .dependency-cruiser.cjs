@@ -60,7 +60,7 @@ const IMPORTS = {
   'playground': 'replica/peers/profile storage/indexeddb/profile-store services/bookings workspace/model ui app',
 
   '/headless': 'clocks net sync storage replica services/vault space guests/members /scripts/(command-line|peer|with-npm)',
-  '/signaling-server': 'net/(signaling|stun|ice|node-webrtc/node-fetch) services/(mailbox|push|guest-links/keys) space/process/durable-files /headless /scripts/(command-line|start|coursework|mailboxes|with-npm)',
+  '/signaling-server': 'net/(signaling|stun|ice|node-webrtc/node-fetch) services/(mailbox|push|guest-links/keys) space/process/(durable-files|stop-signals) /headless /scripts/(command-line|start|coursework|mailboxes|with-npm)',
 };
 
 /** The folders of src/app. Each may import only those before it, and later ones lazily through chunks.ts. */

@@ -76,7 +76,7 @@ function arrivalOf(route: Route | undefined, invitation: string | undefined): Ar
     return { type: 'in-program', program, link, canStay: missing.length === 0 };
   if (missing.length > 0) return { type: 'unsupported', missing, link };
   const { promise: blocked, resolve: block } = Promise.withResolvers<TabInTheWay>();
-  const { promise: underWay, resolve: setOff } = Promise.withResolvers<void>();
+  const { promise: underWay, resolve: setOff }: PromiseWithResolvers<void> = Promise.withResolvers();
   const space = gather({ invited, named, route, blocked: block, underWay: setOff });
   // start.ts notices the failure and reports it.
   space.catch(() => undefined);

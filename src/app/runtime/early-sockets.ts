@@ -18,7 +18,7 @@ interface Early {
 
 export class EarlySockets {
   readonly #early = new Map<string, Early>();
-  readonly #opened = Promise.withResolvers<void>();
+  readonly #opened: PromiseWithResolvers<void> = Promise.withResolvers();
   /** Resolves when `first` has been sent on one of them. */
   readonly opened = this.#opened.promise;
 

@@ -108,7 +108,7 @@ export function nodeAt(born: Slot): TreeNode {
 }
 
 export class Nodes {
-  /** One of them has a key with `hiddenKeyPrefix`. */
+  /** @internal One of them has a key with `hiddenKeyPrefix`. */
   hasHiddenKey = false;
   readonly root = new TreeNode('root', undefined);
   readonly trash = new TreeNode('trash', undefined);

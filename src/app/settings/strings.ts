@@ -182,7 +182,7 @@ export const storageStrings = {
     ),
   needsLink: t(
     'settings.storage.needsLink',
-    'Nobody can open it without the link of this space, not even you. Keep the link with it, in a place that only you can read.',
+    'Nobody can open it without the link of this space or a recovery code, not even you. Keep the link with it, in a place that only you can read.',
   ),
   saveLink: t('settings.storage.saveLink', 'Save the link, too'),
   linkName: (name: string, day: string): string =>

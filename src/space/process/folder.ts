@@ -21,10 +21,11 @@ import { FolderMark } from './folder-mark.ts';
 import { KeyringFile } from './keyring-file.ts';
 import { LevelStore } from './level-store.ts';
 import { mailboxNotesIn } from './mailbox-notes.ts';
-import { loadOwn, renewOrigin } from './original.ts';
+import { loadOwn, originOf, renewOrigin } from './original.ts';
 import { makePrivate } from './private-folder.ts';
 import { processPlatform } from './process-platform.ts';
 import { loadWebRtc } from './webrtc.ts';
+import { dropStrayLogs } from './stray-logs.ts';
 
 export interface FolderOptions extends Pick<NetworkConfig, 'signalingUrls' | 'connect'> {
   /** From the space's link; without one a new space begins. A stored keyring overrides it. */
@@ -59,6 +60,7 @@ export async function openFolder(
   const secret = given ?? (await newSecret(device.deviceKey));
   const spaceId = spaceIdOf({ secret, locked });
   const folder = join(dataDir, 'spaces', spaceId);
+  if (!moved && (await originOf(folder)) === 'copy') await dropStrayLogs(folder);
   const store = await LevelStore.open(folder);
   try {
     const keyring = await KeyringFile.open(dataDir, spaceId);

@@ -8,11 +8,12 @@ import { decode, Reader } from '../../base/codec.ts';
 import { crc32c } from '../../storage/crc32c.ts';
 import { unlessMissing } from './durable-files.ts';
 
-const logBlockBytes = 32 * 1024;
+export const logBlockBytes = 32 * 1024;
 /** Checksum (4), length (2), type (1). */
-const logHeaderBytes = 7;
+export const logHeaderBytes = 7;
 const footerBytes = 48;
-const tableMagic = '57fb808b247547db';
+/** Every whole table ends with it. */
+export const tableMagic = '57fb808b247547db';
 
 /** Call it before opening the database, which drops the damaged parts of its log. */
 export async function verifyLevelFiles(folder: string): Promise<void> {

@@ -4,12 +4,11 @@ import { access, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/
 import { dirname, join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
 import { isOutOfRoom, unlessMissing } from './durable-files.ts';
+import { tableMagic } from './level-checksums.ts';
 import { prefixes, rowsOf, type Database, type Kind } from './level-rows.ts';
 
 /** Twice LevelDB's write buffer, which is the most that it writes at once. */
 const probeBytes = 8 * 1024 * 1024;
-/** Every table ends with it. */
-const tableMagic = '57fb808b247547db';
 
 export async function openDatabase(folder: string): Promise<Database> {
   const database: Database = new ClassicLevel(folder, {

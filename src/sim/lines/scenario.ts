@@ -4,6 +4,7 @@
  */
 import { frameBytesMax } from '../../base/limits.ts';
 import { SeededRandom } from '../../base/random.ts';
+import { graceMs } from '../../replica/peers/requests.ts';
 import { must, violationOf, type Outcome } from '../checker.ts';
 import { fromSeeds, type Scenario } from '../scenario.ts';
 import { Scene } from '../sync/scene.ts';
@@ -14,13 +15,14 @@ const isBounded = 'the bytes sent are bounded by what was missing and the drops'
 const wastedBytesPerDrop = 2 * frameBytesMax;
 /** Heartbeats, clocks and presence of one direction of a link. */
 const aliveBytesPerS = 200;
-const [sender, receiver] = [0, 1];
+const [sender, receiver, bystander] = [0, 1, 2];
 
 function pickLine(random: SeededRandom) {
   const bytesPerS = 10_000 * 2 ** random.below(3);
   const isSteady = random.below(4) === 0;
   return {
     shape: { bandwidthBytesPerS: bytesPerS, delayMs: random.below(200) },
+    isSteady,
     /** Long enough to dial again, and to carry a frame or two. */
     upMs: (): number => (isSteady ? Infinity : 7000 + random.below(6000)),
   };
@@ -28,17 +30,24 @@ function pickLine(random: SeededRandom) {
 
 function run(seed: string): Outcome {
   const random = new SeededRandom(`lines ${seed}`);
-  const scene = new Scene({ seed, replicas: 2, isUnwatched: true });
-  const { world } = scene;
-  const { shape, upMs } = pickLine(random);
+  const { shape, isSteady, upMs } = pickLine(random);
   const isLate = random.below(2) === 0;
+  // A bystander has everything at once, and its clock tempts the receiver to ask for what is being pushed.
+  // It is there only if a frame arrives within the receiver's grace, since nothing shows a push before that.
+  const isFrameQuick = (1000 * frameBytesMax) / shape.bandwidthBytesPerS < graceMs;
+  const others = isSteady && !isLate && isFrameQuick ? [sender, bystander] : [sender];
+  const scene = new Scene({ seed, replicas: others.length + 1, isUnwatched: true });
+  const { world } = scene;
   const counts = { drops: 0, missingBytes: 0, sentBytes: 0 };
   const violation = violationOf(() => {
     scene.run(3000);
     if (isLate) scene.close(receiver);
-    scene.shapeAll(shape);
-    world.network.onTransmit = (from, _to, _lane, frames) => {
-      if (from === sender) for (const { length } of frames) counts.sentBytes += length;
+    for (const other of others) {
+      scene.shape(other, receiver, shape);
+      scene.shape(receiver, other, shape);
+    }
+    world.network.onTransmit = (_from, to, _lane, frames) => {
+      if (to === receiver) for (const { length } of frames) counts.sentBytes += length;
     };
     const { delivered } = scene.peer(sender).replica;
     const [beganMs, firstMissing] = [world.nowMs, delivered.length];
@@ -68,7 +77,7 @@ function run(seed: string): Outcome {
     const allowed =
       1.02 * counts.missingBytes +
       counts.drops * wastedBytesPerDrop +
-      (aliveBytesPerS * (world.nowMs - beganMs)) / 1000 +
+      (others.length * aliveBytesPerS * (world.nowMs - beganMs)) / 1000 +
       4000;
     must(counts.sentBytes <= allowed, isBounded, () => {
       const { sentBytes, missingBytes, drops } = counts;

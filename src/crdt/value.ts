@@ -5,7 +5,6 @@
  */
 import { decode, isShortAscii, Writer, type Reader } from '../base/codec.ts';
 import { assert } from '../base/assert.ts';
-import { toWellFormed } from './text/surrogates.ts';
 
 /** What registers, sets and lists can hold: JSON and bytes. */
 export type Value =
@@ -54,7 +53,7 @@ export function writeValue(writer: Writer, value: Value, depth = 0): void {
   else if (typeof value === 'boolean') writer.byte(value ? TRUE : FALSE);
   else if (typeof value === 'number') writeNumber(writer, value);
   else if (typeof value === 'string') {
-    writer.byte(STRING).varString(toWellFormed(value));
+    writer.byte(STRING).varString(value.toWellFormed());
   } else if (value instanceof Uint8Array) writer.byte(BYTES).varBytes(value);
   else if (isArray(value)) {
     writer.byte(ARRAY).varUint(value.length);
@@ -65,7 +64,7 @@ export function writeValue(writer: Writer, value: Value, depth = 0): void {
     writer.byte(RECORD).varUint(keys.length);
     for (const key of keys) {
       if (value[key] === undefined) throw notAValue(undefined, ` under the key "${key}"`);
-      writer.varString(toWellFormed(key));
+      writer.varString(key.toWellFormed());
       writeValue(writer, value[key], depth + 1);
     }
   }
@@ -117,7 +116,7 @@ export function readArrayHead(reader: Reader): number | undefined {
 export function storable(value: Value): Value {
   if (value === null || typeof value === 'boolean') return value;
   if (typeof value === 'number') return value + 0;
-  if (typeof value === 'string') return toWellFormed(value);
+  if (typeof value === 'string') return value.toWellFormed();
   // What a register holds: its value, between stamps.
   // Spread, because `map` would skip the holes of a sparse array.
   if (!(value instanceof Uint8Array) && isArray(value) && value.every(isFlat))

@@ -2,7 +2,6 @@
 import type { Value } from '../value.ts';
 import { valueKey } from '../value.ts';
 import type { TextOp } from './messages.ts';
-import { toWellFormed } from './surrogates.ts';
 import type { Text } from './text.ts';
 
 /** A run of text with its formatting marks. */
@@ -22,7 +21,7 @@ export function insertMarked(
   position: number,
   pieces: readonly MarkedText[],
 ): readonly TextOp[] {
-  const wellFormed = pieces.map(piece => toWellFormed(piece.text));
+  const wellFormed = pieces.map(piece => piece.text.toWellFormed());
   const ops = [...text.localInsert(position, wellFormed.join(''))];
   const [first] = ops;
   const start = first === undefined ? undefined : text.indexOf({ id: first.id, assoc: 1 });

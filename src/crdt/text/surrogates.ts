@@ -48,20 +48,6 @@ export function pairsOf(text: string): readonly number[] | undefined {
 const noPairs: readonly number[] = [];
 
 /**
- * `text` with each lone surrogate replaced by U+FFFD (ES2024's `toWellFormed`, which ES2023 does
- * not know).
- */
-export function toWellFormed(text: string): string {
-  if (pairsOf(text) !== undefined) return text;
-  let whole = '';
-  for (const character of text) {
-    const alone = character.length === 1 && isSurrogate(character.charCodeAt(0));
-    whole += alone ? '\ufffd' : character;
-  }
-  return whole;
-}
-
-/**
  * Records in `agent` (one replica's index of characters) the pairs in its `text`, whose characters begin at
  * `counter`. Returns the text well formed.
  */
@@ -69,7 +55,7 @@ export function notePairs(agent: Agent, counter: number, text: string): string {
   // Most typed text is one character.
   if (text.length === 1 && !isSurrogate(text.charCodeAt(0))) return text;
   const pairs = pairsOf(text);
-  if (pairs === undefined) return notePairs(agent, counter, toWellFormed(text));
+  if (pairs === undefined) return notePairs(agent, counter, text.toWellFormed());
   for (let i = 0; i < pairs.length; i++) agent.addPair(counter + (pairs[i] as number));
   return text;
 }

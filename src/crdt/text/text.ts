@@ -35,7 +35,7 @@ import type { MarkOp, RelativePosition, TextApplied, TextOp } from './messages.t
 import { applyEdit } from './remote-edits.ts';
 import { restoreText } from './restore-text.ts';
 import { RunTree } from './run-tree.ts';
-import { isSurrogate, toWellFormed } from './surrogates.ts';
+import { isSurrogate } from './surrogates.ts';
 import { isChained, Validator } from './validate.ts';
 
 export interface TextOptions {
@@ -134,7 +134,7 @@ export class Text {
 
   #insertBeside(insert: typeof insertBefore, id: OpId, text: string): readonly TextOp[] {
     const { agent } = this.#local;
-    const wellFormed = toWellFormed(text);
+    const wellFormed = text.toWellFormed();
     const counter = this.#local.draw(text.length);
     const { parent, side } = insert(this.tree, agent, counter, wellFormed, id);
     return [insertOp(opId(agent.replicaId, counter), parent, side, wellFormed)];
@@ -240,7 +240,7 @@ export class Text {
     assert(stamp !== undefined, 'a text that is marked is given stamps');
     assert(name.length > 0 && utf8(name).length <= markNameBytesMax, 'a mark has a name, and no long one');
     const extras = this.#withExtras();
-    const wellFormed = toWellFormed(name);
+    const wellFormed = name.toWellFormed();
     const id = opId(this.#local.agent.replicaId, this.#local.draw(1));
     const written = { name: wellFormed, value: storable(value) };
     const overwritten = extras.marks.latestIn(start, end, wellFormed);

@@ -17,7 +17,6 @@ import type { Journal } from '../journal.ts';
 import { slotId, Slots, type Slot } from '../slots/slots.ts';
 import type { InsertPosition } from '../text/gap.ts';
 import type { Agent } from '../text/agents.ts';
-import { toWellFormed } from '../text/surrogates.ts';
 import { storable, type Value } from '../value.ts';
 import { Children } from './children.ts';
 import type { Parent, Spot, TreeChange, TreeOp, TreeSetOp } from './messages.ts';
@@ -158,7 +157,7 @@ export class Tree {
   localSet(node: OpId, key: string, value?: Value): readonly TreeOp[] {
     const target = this.#existing(node);
     const kept = value === undefined ? {} : { value: storable(value) };
-    const name = toWellFormed(key);
+    const name = key.toWellFormed();
     const stamp = this.#context.stamp(target.entries?.get(name)?.stamp);
     const op: TreeSetOp = { type: 'set', id: this.#draw(), stamp, node: idOf(target), key: name, ...kept };
     this.#set(target, op);

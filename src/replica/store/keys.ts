@@ -6,7 +6,6 @@ import { utf8 } from '../../base/bytes.ts';
 import { decode, Writer } from '../../base/codec.ts';
 import { prefixRange } from '../../consensus/machine/client-transaction.ts';
 import type { KeyRange } from '../../consensus/machine/commands.ts';
-import { toWellFormed } from '../../crdt/text/surrogates.ts';
 import { immutable, readValue, writeValue, type Value } from '../../crdt/value.ts';
 import { appPrefix, headPrefix } from '../raft-group/store-keys.ts';
 
@@ -19,7 +18,7 @@ const version = 1;
 /** Throws unless `name` can be stored as it is. `what` names it in the error. */
 export function checkedName(name: unknown, what: string, bytesMax = nameBytesMax): string {
   if (typeof name !== 'string') throw new TypeError(`${what} must be a string; got ${typeof name}`);
-  if (toWellFormed(name) !== name) throw new TypeError(`${what} must not contain a lone surrogate`);
+  if (!name.isWellFormed()) throw new TypeError(`${what} must not contain a lone surrogate`);
   const bytes = utf8(name).length;
   if (bytes > bytesMax) throw new RangeError(`${what} has at most ${bytesMax} bytes; got ${bytes}`);
   return name;

@@ -1,5 +1,5 @@
 import { deleteDB } from 'idb';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { SpaceId } from '../../base/ids.ts';
 import { ProfileStore } from './profile-store.ts';
 
@@ -58,4 +58,16 @@ test('unreadable entries in the localStorage copy of the list of spaces are igno
   localStorage.setItem('peerloom/space/other', '{"secret":5}');
   localStorage.setItem('peerloom/space/none', 'null');
   expect(await (await reopened()).spaces()).toEqual([space]);
+});
+
+test('[DISK17] a name that the database refuses outlasts an earlier write that is still under way', async () => {
+  store = await ProfileStore.open();
+  const earlier = store.setProfile({ name: 'Ana', colour: 1 });
+  const refusing = vi.spyOn(IDBDatabase.prototype, 'transaction').mockImplementationOnce(() => {
+    throw new DOMException('', 'UnknownError');
+  });
+  await expect(store.setProfile({ name: 'Ana María', colour: 1 })).rejects.toThrow();
+  refusing.mockRestore();
+  await earlier;
+  expect(await store.profile()).toMatchObject({ name: 'Ana María' });
 });

@@ -85,6 +85,8 @@ export class ProfileStore {
   /** As this page last read or wrote them, for `refill`. */
   readonly #records = new Map<SpaceId, SpaceRecord>();
   #keys: StoredKeys | undefined;
+  /** Only its write decides what is carried: an earlier one may end after it has failed. */
+  #latestProfile: StoredProfile | undefined;
 
   private constructor(connection: Connection<ProfileSchema>) {
     this.#connection = connection;
@@ -155,11 +157,12 @@ export class ProfileStore {
   }
   /** If the database refuses, this rejects, and the next `profile()` of any page retries the write. */
   async setProfile(profile: StoredProfile): Promise<void> {
+    this.#latestProfile = profile;
     try {
       await this.#connection.use(database => database.put('profile', profile, 'me'));
-      carryProfile(undefined);
+      if (profile === this.#latestProfile) carryProfile(undefined);
     } catch (error) {
-      carryProfile(profile);
+      if (profile === this.#latestProfile) carryProfile(profile);
       throw error;
     }
   }

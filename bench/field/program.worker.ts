@@ -64,7 +64,7 @@ async function openYjs({ server }: Opening): Promise<Shared> {
   };
 }
 
-/** The line is a proxy on loopback, so the program is told which address it has. */
+/** The line is a proxy on loopback, so a stub reports the machine's address. */
 let address: string | undefined = '192.0.2.1';
 const card = { family: 'IPv4', internal: false, netmask: '', mac: '', cidr: null } as const;
 os.networkInterfaces = () => ({ line: address === undefined ? [] : [{ ...card, address }] });

@@ -1,4 +1,4 @@
-/** Tells the keys of an input method, such as the Enter that confirms a Japanese word, from those meant for us. */
+/** Detects the keys of an input method, such as the Enter that confirms a Japanese word. */
 
 const inputMethodKeyCode = 229;
 

@@ -15,7 +15,7 @@ export function fieldFaults(page: Page): Promise<string[]> {
         const { fontSize } = getComputedStyle(field);
         if (matchMedia('(pointer: coarse)').matches && parseFloat(fontSize) < 16)
           faults.push(`${fontSize} in ${name}`);
-        // CodeMirror tells such keys by itself.
+        // CodeMirror has its own check for these keys.
         if (field.closest('.cm-content') === field) continue;
         const { value } = field;
         for (const key of ['Enter', 'Escape']) {

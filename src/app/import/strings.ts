@@ -261,7 +261,7 @@ export const reasons: Readonly<Record<Reason, string>> = {
     'intake.reasons.unreadable',
     'The browser couldn’t open it. It may be locked, moved or damaged.',
   ),
-  'no-room': t('intake.reasons.noRoom', 'This device has no room for it. Settings says how much is left.'),
+  'no-room': t('intake.reasons.noRoom', 'This device has no room for it.'),
   'encoding-unknown': t(
     'intake.reasons.encodingUnknown',
     'Its text can’t be read. Save it as UTF-8, and add it again.',

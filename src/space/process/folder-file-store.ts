@@ -13,6 +13,7 @@ import { applyChange } from '../../storage/file-store.ts';
 import type { CopyChange, CopyRecord, FileId, FileStore, UpdateResult } from '../../storage/file-store.ts';
 import { storeFile } from './device.ts';
 import { parseChecksummedJson, checksummedJson } from './checksummed-json.ts';
+import { isOutOfRoom } from './durable-files.ts';
 
 /** The log is on the same disk. */
 const reserveBytes = 200 * 1024 * 1024;
@@ -52,10 +53,7 @@ export class FolderFileStore implements FileStore<Blob> {
     if (this.#isClosed) return Promise.resolve({ type: 'failed' });
     const updated = this.#writing
       .then(() => this.#apply(id, change))
-      .catch((error: unknown): UpdateResult => {
-        const code = codeOf(error);
-        return { type: code === 'ENOSPC' || code === 'EDQUOT' ? 'full' : 'failed' };
-      });
+      .catch((error: unknown): UpdateResult => ({ type: isOutOfRoom(error) ? 'full' : 'failed' }));
     this.#writing = updated;
     return updated;
   }

@@ -265,7 +265,7 @@ export class LevelStore implements Store, PackReader {
         const left = change.purges === true ? laterPurges : this.#purgesLeft - Number(purges);
         const mark = { type: 'put' as const, key: purgeKey, value: Uint8Array.of(left, 1) };
         await database.batch(purges ? [...writes, mark] : writes, { sync: durability === 'strict' });
-        // There, LevelDB's `fsync` leaves the bytes in the drive's cache. Node's flushes all of that.
+        // On macOS, LevelDB's `fsync` leaves the bytes in the drive's cache. Node's flushes all of that.
         if (durability === 'strict' && process.platform === 'darwin') await syncFolder(this.#folder);
         this.#purgesLeft = left;
         await this.#reach(`commit.${point}-done`);

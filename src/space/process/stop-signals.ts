@@ -14,6 +14,6 @@ export function onStopSignals(stop: () => void): void {
       if (performance.now() - firstMs > sameSignalWithinMs) process.exit(128 + constants.signals[signal]);
       stop();
     });
-  // When a terminal is closed, further signals are nobody's impatience.
+  // When a terminal is closed, repeated signals do not force an exit.
   process.on('SIGHUP', stop);
 }

@@ -17,7 +17,8 @@ import { SpaceRuntime } from '../src/space/runtime/space-runtime.ts';
 import { storeDisk } from '../src/space/runtime/store-disk.ts';
 import { until } from '../src/space/until.ts';
 import { webDevice } from '../src/space/web/device.ts';
-import { isSigned } from '../src/sync/batch.ts';
+import { signatureBytes } from '../src/sync/batch.ts';
+import { shortKeyOf } from '../src/sync/packs/key.ts';
 import { nobleCrypto } from '../src/base/crypto.ts';
 import { counts, folder, point, reach, report } from './failpoints.testing.ts';
 
@@ -59,9 +60,7 @@ const [loaded, refusals] = [
 ];
 await runtime.start();
 const history = await runtime.history();
-const ids = (await storedBatches({ driver, replica }))
-  .filter(batch => history.isCompacted || isSigned(batch))
-  .map(({ id }) => id);
+const ids = (await storedBatches({ driver, replica })).map(({ id }) => id);
 report({
   loaded,
   ids,
@@ -76,7 +75,15 @@ for (let key = 0; key < 36; key++) {
   report({ sent: [replica.replicaId, replica.delivered.length - 1, replica.ownEnd] });
 }
 await until(driver, () => replica.delivered.length - history.log.directory.firstLoose(replica.replicaId) < 4);
-if (point.startsWith('commit.compact')) await history.compact();
+if (point.startsWith('commit.compact')) {
+  // As versions up to 2.0 left them.
+  const packs = [...history.log.directory.packs].map(([key, ranges]) => ({
+    key: shortKeyOf(key),
+    bytes: new Uint8Array(signatureBytes * ranges.reduce((sum, { count }) => sum + count, 0)).fill(1),
+  }));
+  await store.commit({ packs, durability: 'strict' });
+  await history.compact();
+}
 await runtime.close();
 await store.closed();
 report({ done: counts });

@@ -5,7 +5,6 @@ import { invitationOf } from '../../src/space/link.ts';
 import type { SpaceSession } from '../../src/app/session/space-session.ts';
 import type { SpaceRuntime } from '../../src/space/runtime/space-runtime.ts';
 import { nobleCrypto } from '../../src/base/crypto.ts';
-import { signaturesKeyOf } from '../../src/sync/packs/key.ts';
 import { generate, type Keystroke } from './history.ts';
 
 export interface App {
@@ -14,39 +13,18 @@ export interface App {
 
 const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64');
 
-/** Without `signsAll` the space must be compacted afterwards. Returns the text of the first page. */
-export async function fill(
-  page: Page,
-  changes: readonly Keystroke[],
-  writers = 1,
-  signsAll = true,
-): Promise<string> {
+/** Returns the text of the first page. */
+export async function fill(page: Page, changes: readonly Keystroke[], writers = 1): Promise<string> {
   await page.waitForFunction(() => 'peerloom' in globalThis);
   const link = await page.evaluate(() => (globalThis as unknown as App).peerloom.session.shareLink());
-  const { packs, text } = generate(
-    spaceKeysOf(nobleCrypto, invitationOf(link).secret),
-    changes,
-    writers,
-    signsAll,
-  );
-  for (const { pack, signatures } of packs)
-    await page.evaluate(
-      async ({ key, encoded }) => {
-        const [pack = new Uint8Array(), bytes = pack] = encoded.map(one =>
-          (Uint8Array as unknown as { fromBase64(text: string): Uint8Array }).fromBase64(one),
-        );
-        const { runtime } = (globalThis as unknown as App).peerloom.session;
-        const history = await runtime.history();
-        if ((await history.ingestPack(pack)) === undefined) throw new Error('the page refuses a pack');
-        if (bytes.length === 0) return;
-        await new Promise(done =>
-          runtime.driver.store({ packs: [{ key, bytes }], durability: 'relaxed' }, done),
-        );
-      },
-      { key: signaturesKeyOf(pack.key), encoded: [pack.bytes, signatures].map(base64) },
-    );
+  const { packs, text } = generate(spaceKeysOf(nobleCrypto, invitationOf(link).secret), changes, writers);
+  for (const { bytes } of packs)
+    await page.evaluate(async encoded => {
+      const pack = (Uint8Array as unknown as { fromBase64(text: string): Uint8Array }).fromBase64(encoded);
+      const history = await (globalThis as unknown as App).peerloom.session.runtime.history();
+      if ((await history.ingestPack(pack)) === undefined) throw new Error('the page refuses a pack');
+    }, base64(bytes));
   await checkpointed(page);
-  // The signatures were stored behind the page's back.
   await page.reload();
   await page.waitForFunction(() => 'peerloom' in globalThis);
   return text;

@@ -1,6 +1,5 @@
 /** Generates what people's typing leaves in a store, one signed batch a key, much faster than typing it. */
 import { createHash, generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
-import { concatBytes } from '../../src/base/bytes.ts';
 import {
   firstPageIdOf,
   replicaIdOf,
@@ -31,6 +30,8 @@ import { nobleCrypto } from '../../src/base/crypto.ts';
 import { countFitting, encodePack, proofsIn } from '../../src/sync/packs/pack.ts';
 import { namedDocumentIdOf } from '../../src/space/names.ts';
 import type { Trace } from '../text/traces.ts';
+import { HybridLogicalClock } from '../../src/clocks/hybrid-logical-clock.ts';
+import { timeOf } from '../../src/replica/log/own-batches.ts';
 
 const crypto: Crypto = { ...nobleCrypto, sha256: bytes => createHash('sha256').update(bytes).digest() };
 /** The second and third writer begin another document after this many keys. */
@@ -56,6 +57,7 @@ class Typist {
   readonly certificate: Certificate;
   readonly privateKey: KeyObject;
   last: Batch | undefined;
+  readonly clock = new HybridLogicalClock();
   readonly #keys: SpaceKeys;
 
   constructor(keys: SpaceKeys) {
@@ -77,7 +79,7 @@ class Typist {
 
   write(body: Certificate | Operations, dependencies: BatchId[], wallMs: number): Batch {
     const { replicaId, last } = this;
-    const [sequence, stamp] = [(last?.sequence ?? -1) + 1, { wallMs, logical: 0 }];
+    const [sequence, stamp] = [(last?.sequence ?? -1) + 1, this.clock.stamp(timeOf(body, last, wallMs))];
     const header = {
       spaceId: this.#keys.spaceId,
       replicaId,
@@ -96,30 +98,25 @@ class Typist {
 export type Keystroke = TextChange | { readonly name: string; readonly edit: (document: Document) => void };
 
 export interface Generated {
-  readonly packs: readonly { readonly pack: Pack; readonly signatures: Uint8Array }[];
+  readonly packs: readonly Pack[];
   /** Of the first page. */
   readonly text: string;
 }
 
 /**
  * Each of `writers` types `changes`, at once: the first on the first page, the others over many
- * documents. Keys are 60 to 315 ms apart, evenly spread, which is a byte that nothing can compress.
+ * documents. Keys are 60 to 315 ms apart, evenly spread.
  */
-export function generate(
-  keys: SpaceKeys,
-  changes: readonly Keystroke[],
-  writers = 1,
-  signsAll = true,
-): Generated {
+export function generate(keys: SpaceKeys, changes: readonly Keystroke[], writers = 1): Generated {
   const random = new SeededRandom('age');
   const typists = Array.from({ length: writers }, () => new Typist(keys));
   const page = firstPageIdOf(crypto, keys.spaceId);
   let wallMs = Date.UTC(2025, 0);
   const due = typists.map(typist => typist.write(typist.certificate, [], wallMs));
-  const packs: Generated['packs'][number][] = [];
+  const packs: Pack[] = [];
   const cut = (): void => {
     const batches = due.splice(0, countFitting(due));
-    for (const { id, bytes, replicaId } of signsAll ? batches : proofsIn(batches))
+    for (const { id, bytes, replicaId } of proofsIn(batches))
       fillSignature(
         bytes,
         sign(
@@ -128,16 +125,15 @@ export function generate(
           (typists.find(one => one.replicaId === replicaId) as Typist).privateKey,
         ),
       );
-    packs.push({
-      pack: encodePack(crypto, batches),
-      signatures: concatBytes(...(signsAll ? batches : []).map(one => one.signature)),
-    });
+    packs.push(encodePack(crypto, batches));
   };
   let other: DocumentId[] = [];
   for (const [n, change] of changes.entries()) {
     if (n % keysPerDocument === 0)
       other = typists.map((_, at) => namedDocumentIdOf(crypto, keys.spaceId, `${at} ${n}`));
     const seen = typists.map(({ last }) => (last as Batch).id);
+    for (const { clock } of typists)
+      for (const { last } of typists) clock.observe((last as Batch).stamp, wallMs);
     wallMs += 60 + random.below(256);
     if (n === changes.length - lastDayKeys) wallMs += 2 * dayMs;
     for (const [at, typist] of typists.entries()) {

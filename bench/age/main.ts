@@ -20,7 +20,6 @@ const { values } = parseArgs({
     keys: { type: 'string', default: '26000,259778,1040000,2597780' },
     writers: { type: 'string', default: '1,3' },
     runs: { type: 'string', default: '5' },
-    compacted: { type: 'boolean', default: false },
     parts: { type: 'string', default: 'mailbox,reopening,actions' },
     alone: { type: 'boolean', default: false },
   },
@@ -78,11 +77,10 @@ function targetsOf(writers: number): Target[] {
       ],
     ]),
     ['guest, seconds', of(guest) / 1000, 8],
-    ['downloaded, bytes a key', of('bytes downloaded until then') / keys, 4],
-    ['downloaded by mailbox, bytes a key', of('bytes downloaded, by mailbox') / keys, 4],
+    ['downloaded, bytes a key', of('bytes downloaded until then') / keys, 2],
+    ['downloaded by mailbox, bytes a key', of('bytes downloaded, by mailbox') / keys, 2],
     ['reopened ÷ pasted once', toPasted(paper), 1.25],
-    ['on disk, bytes a key', of('bytes on disk') / keys, 90],
-    ['on disk and compacted, bytes a key', of('bytes on disk, compacted') / keys, 16],
+    ['on disk, bytes a key', of('bytes on disk') / keys, 3.5],
     ['reopened, ten times the history', toPasted(tenfold) / toPasted(paper), 1.5],
     ['guest, ten times the history', medianOf(tenfold, guest) / of(guest), 11],
     [
@@ -110,7 +108,6 @@ try {
       changes,
       writers,
       runs: isLong ? 1 : runs,
-      isCompacted: values.compacted,
       parts,
     };
     const text = await measurePeerloom(peerloom, plan, noteFor(subject), noteFor(subject, 'pasted once'));

@@ -12,14 +12,12 @@ export interface Plan {
   readonly changes: readonly TextChange[];
   readonly writers: number;
   readonly runs: number;
-  /** Compacts at once, which spares generating a signature for each key. */
-  readonly isCompacted: boolean;
   /** What is measured beside guests of a peer. */
   readonly parts: readonly string[];
 }
 
 const isVerified = "globalThis.peerloom?.session.status().verification.type === 'verified'";
-/** Background work that follows opening or compacting is over by then. */
+/** Background work that follows opening is over by then. */
 const settleMs = 4000;
 const reopenings = 15;
 
@@ -109,36 +107,27 @@ export async function measurePeerloom(
   note: Note,
   notePasted: Note,
 ): Promise<string> {
-  const { changes, writers, runs, isCompacted, parts } = plan;
+  const { changes, writers, runs, parts } = plan;
   const space = await peerloom.open(2);
   return withDevice(async owner => {
-    const compact = async (): Promise<void> => {
-      await owner.page.evaluate('peerloom.session.runtime.history().then(history => history.compact())');
-      await wait(settleMs);
-    };
     await found(owner, space.firstUrl);
-    const text = await fill(owner.page, changes, writers, !isCompacted);
+    const text = await fill(owner.page, changes, writers);
     const link = await space.urlFor(1, owner.page);
     // This is polled in the measured page, so the cheap part comes first.
     const hasAll = `globalThis.peerloom?.session.replica.delivered.length >= ${changes.length * writers} && ${isVerified}`;
-    await (isCompacted ? compact() : wait(settleMs));
-    note('bytes on disk' + (isCompacted ? ', compacted' : ''), await owner.diskBytes());
+    await wait(settleMs);
+    note('bytes on disk', await owner.diskBytes());
     note('bytes of heap', await owner.heapBytes());
     if (parts.includes('mailbox')) await throughMailbox(owner, { link, text, hasAll, runs }, note);
     for (let run = 1; run <= runs; run++)
       await withDevice(async guest => {
         note('a guest’s first edit', await firstEdit(guest, link, text, owner));
         note('a guest has verified all', await guest.when(hasAll));
-        const bytes = await guest.receivedBytes();
-        note('bytes downloaded until then', bytes);
+        note('bytes downloaded until then', await guest.receivedBytes());
         if (run < runs || !parts.some(part => part !== 'mailbox')) return;
         await owner.when(
           "peerloom.session.status().peers.some(peer => peer.state === 'connected' && peer.behind === 0)",
         );
-        if (!isCompacted) {
-          note('a guest has the inner signatures', await guest.page.evaluate('performance.now()'));
-          note('bytes of inner signatures', (await guest.receivedBytes()) - bytes);
-        }
         await checkpointed(guest.page);
         if (parts.includes('reopening'))
           await inTurnsWithPasted(space.firstUrl, text, notePasted, () =>
@@ -148,10 +137,6 @@ export async function measurePeerloom(
         await owner.when(isVerified);
         if (parts.includes('actions')) await measureActions(owner, guest, link, note);
       });
-    if (!isCompacted) {
-      await compact();
-      note('bytes on disk, compacted', await owner.diskBytes());
-    }
     return text;
   }).finally(() => space.close());
 }

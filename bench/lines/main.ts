@@ -35,7 +35,7 @@ const { values } = parseArgs({
     runs: { type: 'string', default: '5' },
     keys: { type: 'string', default: '5000' },
     history: { type: 'string', default: '40000' },
-    only: { type: 'string', default: 'join,typing,languages,network,signatures,slow' },
+    only: { type: 'string', default: 'join,typing,languages,network,slow' },
     stay: { type: 'string', default: '300' },
     checkout: { type: 'string' },
     beside: { type: 'string' },
@@ -156,31 +156,6 @@ async function measureNetwork(setting: Setting, guests: Browser, runs: number): 
   await guest.leave();
 }
 
-/** A guest gets a history's inner signatures after the history itself (PACK5). Keys share the line with them. */
-async function measureSignatures(setting: Setting, guests: Browser): Promise<void> {
-  const room = await peerloomRoom(setting, keysFor('history'), { hasMailbox: false });
-  const guest = await Guest.join(guests, room);
-  const history = 'peerloom.session.replica.history';
-  const lacksSignatures = `${history}.log.directory.unsigned.size > 0`;
-  await guest.device.until(`${history}.unverified === undefined && ${lacksSignatures}`, 300_000);
-  const typeWhile = async (subject: string, goesOn: (keys: number) => boolean | Promise<boolean>) => {
-    const delaysMs: number[] = [];
-    const bytesBefore = room.line.downloadedBytes;
-    while (await goesOn(delaysMs.length)) {
-      if (delaysMs.length > 3000) throw new Error('the signatures do not arrive');
-      delaysMs.push(await guest.keyMs());
-      await wait(100 + 200 * Math.random());
-    }
-    const row = { subject, library: 'peerloom' };
-    samples.add({ ...row, measure: 'key, median', unit: 'ms' }, quantile(delaysMs, 0.5));
-    samples.add({ ...row, measure: 'key, p95', unit: 'ms' }, quantile(delaysMs, 0.95));
-    samples.add({ ...row, measure: 'downloaded', unit: 'bytes' }, room.line.downloadedBytes - bytesBefore);
-  };
-  await typeWhile('signatures arrive', () => guest.device.page.evaluate<boolean>(lacksSignatures));
-  await typeWhile('signatures are there', keys => keys < 40);
-  await guest.leave();
-}
-
 /** With the app loaded, and without a mailbox. Which side dials is chance. */
 async function measureSlowLines(setting: Setting, guests: Browser, runs: number): Promise<void> {
   const room = await peerloomRoom(setting, keysFor('keys'), { hasMailbox: false });
@@ -244,7 +219,6 @@ const parts = new Map([
   ['typing', measureTyping],
   ['languages', measureLanguages],
   ['network', measureNetwork],
-  ['signatures', measureSignatures],
   ['slow', measureSlowLines],
 ]);
 

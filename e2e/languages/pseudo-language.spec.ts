@@ -33,7 +33,7 @@ const components: Record<keyof typeof journeys, string> = {
   secondDevice: 'qr',
   arriving: 'failed insecure joining other-spaces vault-fetch waiting',
   failing: 'arrears not-kept update',
-  heavyUse: 'compaction-offer slowed',
+  heavyUse: 'slowed',
 };
 const withoutText = 'avatar phi';
 const tagsOf = (names: string): string[] => names.split(' ').map(name => `ws-${name}`);

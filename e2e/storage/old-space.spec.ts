@@ -53,21 +53,3 @@ test('a guest writes before its history is verified, also after a reload, and th
   await allEqual([ana, bo], text => written.startsWith(text) && text.length > 2000 && text.length < 5000);
   expect([...ana.errors, ...bo.errors]).toEqual([]);
 });
-
-test('the founder is asked once whether to compact @slow', async ({ browser, server }) => {
-  test.slow();
-  const context = await browser.newContext();
-  await context.clock.install();
-  const { page } = await Writer.open(context, server.url, 'Ana');
-  await fill(page, keysOf(3200), 1, false);
-  const offer = page.getByRole('region', { name: 'Compact this space' });
-  // Tips wait for each other, and the one about a recovery code may come first.
-  await page.addLocatorHandler(page.getByRole('button', { name: 'No thanks' }), button => button.click());
-  await expect(async () => {
-    await context.clock.fastForward(100_000);
-    await expect(offer).toBeVisible({ timeout: 2000 });
-  }).toPass();
-  await offer.getByRole('button', { name: 'Compact' }).click();
-  await expect(offer).toHaveCount(0);
-  expect(await page.evaluate('peerloom.session.replica.history.isCompacted')).toBe(true);
-});

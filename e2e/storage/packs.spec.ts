@@ -5,7 +5,6 @@ import { releasedPath } from '../released/unpack.ts';
 import { freePort } from '../../scripts/test/free-port.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
-import { unfold } from '../access/access-screens.ts';
 
 const distDir = releasedPath('c81ba9bf', 'app');
 const text = 'word '.repeat(230);
@@ -42,7 +41,7 @@ test(
   },
 );
 
-test('a founder compacts in Settings, and guests get a long history without anybody reading it back @slow', async ({
+test('guests get a long history without anybody reading it back @slow', async ({
   browser,
   startServer,
 }, info) => {
@@ -50,12 +49,8 @@ test('a founder compacts in Settings, and guests get a long history without anyb
   const { url } = await startServer(['--mailboxes', info.outputPath('mailboxes')]);
   const ana = await Writer.open(await browser.newContext(), url);
   const keys = Array.from('one line of many\n'.repeat(1900), (insert, at) => ({ from: at, to: at, insert }));
-  const typed = await fill(ana.page, keys, 1, false);
+  const typed = await fill(ana.page, keys);
   const link = await ana.page.evaluate<string>('peerloom.session.shareLink()');
-  await ana.page.evaluate("location.hash = '#/settings'");
-  await unfold(ana.page, 'Storage and more');
-  await ana.page.getByRole('button', { name: 'Compact this space' }).click();
-  await expect(ana.page.getByText('Compacted. The other devices follow')).toBeVisible();
 
   const holdsOnlyTheEnd = async ({ page }: Writer): Promise<void> => {
     // The search for Review is the last thing that follows a meeting.

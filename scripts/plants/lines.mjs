@@ -12,7 +12,7 @@ export const linePlants = [
     'deadline-counts-duration',
     'the bytes of an answer do not renew its request',
     'src/replica/peers/exchange.ts',
-    ['if (carriesBatches(kind) || kind === signaturesMessage) this.#requests.partCame(link);', ''],
+    ['if (carriesBatches(kind)) this.#requests.partCame(link);', ''],
   ),
   plant(
     'pushes-asked-for',

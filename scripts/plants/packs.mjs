@@ -48,18 +48,10 @@ export const packPlants = [
       'await context.commit({ packed: batches.map(one => ({ ...one, batchId: one.id })) });\nawait context.commit({\n',
     ],
   ),
-  plant('PACK5', 'unsigned-acknowledged', 1, 'a copy counts before it has inner signatures', SUMMARY, [
-    'const unsigned = isCompacted()',
-    'const unsigned = true',
+  plant('PACK5', 'unstored-acknowledged', 1, 'a copy counts before its disk has the batches', SUMMARY, [
+    'if (ends === undefined) return durable;',
+    'if (ends === undefined) return port.log.clock;',
   ]),
-  plant(
-    'PACK5',
-    'inner-signatures-trusted',
-    3,
-    'inner signatures are stored unverified',
-    history('signatures'),
-    ['context.verify(deviceKey, one)', 'true'],
-  ),
   plant(
     'PACK6',
     'later-packs-skipped',
@@ -83,10 +75,6 @@ export const packPlants = [
   plant('PACK8', 'tree-never-built', 3, 'a long log cannot find where a fork begins', SUMMARY, [
     'if (!this.#context.isReceiving())',
     'if (false)',
-  ]),
-  plant('PACK9', 'anybody-compacts', 1, 'any writer’s compaction record counts', history('compaction'), [
-    'return secret !== undefined && isFounderOf(crypto, secret, deviceKey);',
-    'return true;',
   ]),
   plant(
     'PACK10',

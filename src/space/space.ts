@@ -349,9 +349,8 @@ export class Space {
   }
 
   /**
-   * Makes every device drop the signatures inside packs, which are most of a long history's bytes.
-   * Rejects unless this device founded the space, or is an admin that has
-   * signed an access list.
+   * Every device packs its history in the background. This does so now, and resolves once what is due has been
+   * packed. Rejects if the disk refuses.
    */
   async compact(): Promise<void> {
     return (await this.runtime.history()).compact();

@@ -1,6 +1,5 @@
 /** Journeys through a device's settings, and through what can go wrong on it. */
 import { randomBytes } from 'node:crypto';
-import { expect } from '@playwright/test';
 import { encodeLinkFragment } from '../../../src/base/space-keys.ts';
 import type { Journey } from './tour.ts';
 
@@ -124,20 +123,10 @@ export const failing: Journey = async tour => {
   await tour.look('no-storage', tour.inside('ws-failed'));
 };
 
-/** Two notices that take megabytes of edits to bring about. Only their text matters here, so they are staged. */
+/** A notice that takes megabytes of edits to bring about. Only its text matters here, so it is staged. */
 export const heavyUse: Journey = async tour => {
   const { page } = tour;
-  await page.clock.install();
-  await page.reload();
   await tour.write('Verein');
-  await page.evaluate(
-    'void (peerloom.session.storage.compaction = () => ({ mayCompact: true, signatureBytes: 1e8 }))',
-  );
-  const offer = tour.inside('ws-compaction-offer');
-  await expect.poll(() => page.clock.fastForward('02:00').then(() => offer.isVisible())).toBe(true);
-  await tour.look('compaction');
-  await page
-    .locator('ws-compaction-offer')
-    .evaluate(notice => notice.replaceWith(document.createElement('ws-slowed')));
+  await page.locator('ws-topbar').evaluate(bar => bar.after(document.createElement('ws-slowed')));
   await tour.look('slowed', tour.inside('ws-slowed'));
 };

@@ -112,8 +112,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
   }
 
   get view(): MailboxView {
-    const isCompactable = (this.#runtime.replica.history?.signatureBytes ?? 0) > 0;
-    const status = { ...this.status, isCutOff: this.#isCutOff(), isCompactable };
+    const status = { ...this.status, isCutOff: this.#isCutOff() };
     const isPaused = this.#runtime.locks.loaded?.isPaused === true;
     const { tone, strong, rest } = mailboxStrings(status, this.#runtime.replica.isReader);
     const isUnchecked =

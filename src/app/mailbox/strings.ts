@@ -132,22 +132,13 @@ const failures: Readonly<Record<MailboxFailure, readonly [short: string, sentenc
 };
 
 /** `isCutOff`: a link is switched off in the network view. The server would carry changes around the cut. */
-type ShownStatus = MailboxStatus & { readonly isCutOff?: boolean; readonly isCompactable?: boolean };
+type ShownStatus = MailboxStatus & { readonly isCutOff?: boolean };
 
-function whenFull({ bytesMax, isCompactable }: ShownStatus): readonly [short: string, sentence: string] {
+function whenFull({ bytesMax }: ShownStatus): readonly [short: string, sentence: string] {
   const [short, sentence] = failures['mailbox-full'];
   const limit =
     bytesMax === undefined ? [] : [t('mailbox.limit', 'The limit is {limit}.', { limit: bytesOf(bytesMax) })];
-  const advice =
-    isCompactable === true
-      ? [
-          t(
-            'mailbox.compact',
-            'The person who started this space can compact it in Settings, which saves room.',
-          ),
-        ]
-      : [];
-  return [short, [sentence, ...limit, ...advice].join(' ')];
+  return [short, [sentence, ...limit].join(' ')];
 }
 
 function troubleOf(status: ShownStatus): readonly [short: string, sentence: string] {

@@ -8,8 +8,6 @@ import type { PillStrings, Tone } from '../../ui/pill-strings.ts';
 export interface MailboxView extends MailboxStatus, Promises {
   /** A link is switched off in the network view, which also pauses the mailbox. */
   readonly isCutOff: boolean;
-  /** Compacting would save room. */
-  readonly isCompactable?: boolean;
   readonly evidence: { readonly tone: Tone; readonly sentence: string };
   pill(base: PillStrings, status: SyncStatus): PillStrings;
 }

@@ -52,26 +52,7 @@ export type ImportResult = { readonly files?: RestoredFiles } & (
  */
 export type CarriedFile = 'on-its-way' | 'no-link' | 'other-link' | 'newer-link-open';
 
-export interface Compaction {
-  /** This device founded the space. */
-  readonly mayCompact: boolean;
-  /** What compacting (dropping the signatures of single keystrokes) would save on each device. */
-  readonly signatureBytes: number;
-  compact(): Promise<void>;
-}
-
-const offeredBytes = 2_000_000;
-
-/** `isFull`: the space's mailbox has no room, so any saving counts. */
-export const isWorthOffering = (
-  compaction: Compaction | undefined,
-  isFull: boolean,
-): compaction is Compaction =>
-  compaction?.mayCompact === true && compaction.signatureBytes >= (isFull ? 1 : offeredBytes);
-
 export interface StorageSession {
-  /** Undefined while the history is short. */
-  compaction?(): Compaction | undefined;
   read(): Promise<StorageReading>;
   /** Asks the browser to protect it. False if the browser refuses. */
   protect(): Promise<boolean>;

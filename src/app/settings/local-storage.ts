@@ -2,7 +2,6 @@
 import type { DeviceId } from '../../base/ids.ts';
 import type {
   CarriedFile,
-  Compaction,
   EncryptedCopy,
   StorageReading,
   StorageSession,
@@ -32,10 +31,6 @@ export class LocalStorage extends EvictionGuard implements StorageSession {
   async read(): Promise<StorageReading> {
     const { usage = 0 } = await storageManager().estimate();
     return { usedBytes: usage, isProtected: this.isProtected };
-  }
-
-  compaction(): Compaction | undefined {
-    return this.#files().replica.history;
   }
 
   async wholeSpace(progress?: OnProgress, mayLack?: MayLack): Promise<EncryptedCopy | undefined> {

@@ -140,22 +140,6 @@ export const storageStrings = {
     'The browser didn’t agree. It does so sooner for apps you install or use often.',
   ),
   remove: t('settings.storage.remove', 'Remove this space from this device…'),
-  compactOffer: (bytes: number): string =>
-    t(
-      'settings.storage.compactOffer',
-      'Compacting saves about {bytes} on every device. All history stays. You can’t undo it.',
-      { bytes: bytesOf(bytes) },
-    ),
-  compact: t('settings.storage.compact', 'Compact this space'),
-  serverFull: t('settings.storage.serverFull', 'This space has used up its room on the server.'),
-  longHistory: t('settings.storage.longHistory', 'This space has a long history.'),
-  compactCaution: t(
-    'settings.storage.compactCaution',
-    'Compacting saves room, but can’t be undone, and older apps must update.',
-  ),
-  keepAsItIs: t('settings.storage.keepAsItIs', 'Keep as it is'),
-  compactNow: t('settings.storage.compactNow', 'Compact'),
-  compacted: t('settings.storage.compacted', 'Compacted. The other devices follow when they next sync.'),
   backUp: t('settings.storage.backUp', 'Back up this space'),
   writing: t('settings.storage.writing', 'Writing the file… Keep this open.'),
   reading: t('settings.storage.reading', 'Reading the file… Keep this open.'),

@@ -104,27 +104,6 @@ test('an incomplete backup says so, and has another name than a whole one', asyn
   vi.restoreAllMocks();
 });
 
-test('compacting is offered to the founder once it saves 2 MB', { tags: 'rest' }, async () => {
-  const button = page.getByRole('button', { name: 'Compact this space' });
-  const compact = vi.fn(() => Promise.resolve());
-  const isOffered = async (mayCompact: boolean, signatureBytes: number) => {
-    Object.assign(element.session?.storage ?? {}, {
-      compaction: () => ({ mayCompact, signatureBytes, compact }),
-    });
-    element.requestUpdate();
-    await element.updateComplete;
-    return button.query() !== null;
-  };
-  expect([await isOffered(true, 1e6), await isOffered(false, 3e6), await isOffered(true, 3e6)]).toEqual([
-    false,
-    false,
-    true,
-  ]);
-  await button.click();
-  await expect.element(page.getByText('Compacted.')).toBeVisible();
-  expect(compact).toHaveBeenCalledOnce();
-});
-
 test('[WHO9] a backup offers what was emptied from the trash, but not what was erased', async () => {
   const session = element.session!;
   const erased = 'ab'.repeat(16) as DocumentId;

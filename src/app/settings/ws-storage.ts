@@ -11,12 +11,7 @@ import { fileNameOf } from '../documents/markdown-files.ts';
 import { startDownload } from '../../ui/download.ts';
 import { icons } from '../../ui/all-icons.ts';
 import type { DocumentsSession, PeopleSession, SpaceSession } from '../session/space-session.ts';
-import {
-  type EncryptedCopy,
-  type StorageReading,
-  type OnProgress,
-  isWorthOffering,
-} from '../session/storage-session.ts';
+import { type EncryptedCopy, type StorageReading, type OnProgress } from '../session/storage-session.ts';
 import { ask } from '../../ui/ask.ts';
 import { base } from '../../ui/base.styles.ts';
 import { nameOf } from '../../ui/names.ts';
@@ -214,18 +209,6 @@ export class WsStorage extends LitElement {
       </div>`;
   }
 
-  #compaction(session: Pick<SpaceSession, 'mailbox' | 'storage'>): TemplateResult | typeof nothing {
-    const compaction = session.storage.compaction?.();
-    if (!isWorthOffering(compaction, session.mailbox?.status.failure === 'mailbox-full')) return nothing;
-    const compact = () => void this.#do(() => compaction.compact().then(() => storageStrings.compacted));
-    return html`<p>${storageStrings.compactOffer(compaction.signatureBytes)}</p>
-      <div class="actions">
-        <button type="button" class="button" ?disabled=${this.busy} @click=${compact}>
-          ${storageStrings.compact}
-        </button>
-      </div>`;
-  }
-
   override render(): TemplateResult | typeof nothing {
     const { session, reading } = this;
     if (session === undefined) return nothing;
@@ -275,7 +258,7 @@ export class WsStorage extends LitElement {
       <p class="quiet">${storageStrings.aboutBackup}</p>
       <details>
         <summary>${storageStrings.more}</summary>
-        ${reading && this.#safety(reading)} ${this.#carried(session)} ${this.#compaction(session)}
+        ${reading && this.#safety(reading)} ${this.#carried(session)}
       </details>
       <ul class="steps">
         <li>

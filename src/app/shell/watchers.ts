@@ -2,7 +2,6 @@
 import { tell } from '../../ui/tell.ts';
 import { listAnswerable } from '../documents/answerable.ts';
 import { watchBells } from '../push/watch.ts';
-import { watchCompaction } from '../safety/compaction-offer.ts';
 import { watchOwnCode } from '../safety/own-code.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { takenSentence } from '../settings/strings.ts';
@@ -18,7 +17,6 @@ export function startWatchers(session: SpaceSession, beside: HTMLElement): void 
   watchClearing(session, runtime, beside);
   watchBrowser(session, runtime, beside);
   watchOwnCode(session, runtime, beside);
-  watchCompaction(session, beside);
   watchBells(session, runtime);
   listAnswerable(runtime);
   watchVault(session, remark);

@@ -4,7 +4,6 @@ import { page, userEvent } from 'vitest/browser';
 import { tell } from '../../ui/tell.ts';
 import { offerCode } from '../safety/code-offer.ts';
 import { noticeBeside } from '../safety/ws-notice.ts';
-import { offerCompaction } from '../safety/ws-compaction-offer.ts';
 import { showSpace } from '../shell.ts';
 import { openSession, type TestSession } from '../testing/session.ts';
 import { device, peer, status } from '../testing/plain-status.ts';
@@ -42,19 +41,14 @@ afterEach(() => {
   localStorage.removeItem(`peerloom-lock-${session.spaceId}`);
 });
 
-test('tips wait for news and for each other, and each gets its turn', async () => {
+test('a tip waits for news, and then gets its turn', async () => {
   session.plainAccess.show({ isFounder: false, founder: device(1), admins: [session.deviceId] });
   await open();
   offerCode(space().topbar, ignore);
-  offerCompaction(space().topbar, session.storage, ignore);
   await shows('You’re now an admin');
   await holdsBack('What if you lose');
-  await holdsBack('long history');
   await button('Close').click();
   await shows('What if you lose');
-  await holdsBack('long history');
-  await button('No thanks').click();
-  await shows('long history');
 });
 
 test('a full disk, an admin’s offer and a lost device never wait', { tags: 'rest' }, async () => {

@@ -117,6 +117,9 @@ export class ResumedLog {
   tailOf(replicaId: ReplicaId): End | undefined {
     return this.#ends.get(replicaId);
   }
+  lastOf(): undefined {
+    return undefined;
+  }
   dependenciesFor(replicaId: ReplicaId): BatchId[] {
     const own = this.tailOf(replicaId)?.id;
     return [...this.#frontier].filter(id => id !== own).sort();

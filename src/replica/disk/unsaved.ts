@@ -37,6 +37,7 @@ function unsavedOf({ config, ownLog, loader, delivery, writeQueue, hybridClock }
     log: {
       clock,
       tailOf: (of: typeof name) => (of === name ? tail : ends.tailOf(of)),
+      lastOf: () => undefined,
       dependenciesFor: () => frontier,
     },
     documents: {

@@ -26,7 +26,7 @@ export interface CheckpointExtras {
   readonly index: BatchIndex;
   readonly segments: Segments;
   /**
-   * The packs (compressed runs of batches) with branches that the log has, by `signaturesKeyOf`. A clock
+   * The packs (compressed runs of batches) with branches that the log has, by `shortKeyOf`. A clock
    * cannot say that opening may skip them.
    */
   packsOfBranches(): string[];

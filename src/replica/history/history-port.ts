@@ -204,8 +204,4 @@ export class HistoryPort {
   send({ linkId }: Link, bytes: Uint8Array): void {
     this.#wiring.output.emit({ type: 'send', linkId, lane: 'data', bytes });
   }
-  /** The disk now has the signatures of these batches too. */
-  acknowledge(batches: readonly Batch[]): void {
-    this.#wiring.peerNetwork?.exchange.storedOthers(batches);
-  }
 }

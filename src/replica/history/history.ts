@@ -3,7 +3,7 @@
  * none of that code, and because most of it waits for the disk.
  *
  * A long log is stored in **packs**: compressed runs of batches, which can be verified without most of their
- * signatures. Those **inner signatures** are stored and sent separately. The replica opens from a
+ * signatures, and so leave those out. The replica opens from a
  * **checkpoint**, a saved state that needs no replay. A joiner can start from a peer's **shared** checkpoint,
  * and verify it later.
  */
@@ -21,8 +21,6 @@ import type { Segments } from './segments.ts';
 export const longLogBatches = 1024;
 /** The first byte of a snapshot that is a checkpoint. */
 export const checkpointVersion = 3;
-/** The first byte of a message about inner signatures. */
-export const signaturesMessage = 21;
 /** The first byte of a piece of a shared checkpoint. */
 export const checkpointMessage = 22;
 /** The presence field of a joiner that would start from one: by sender, how many pieces it has. */
@@ -40,7 +38,7 @@ export interface Prefix {
 export interface DiskSummary {
   /** The disk has this many of the first batches in the order of delivery. */
   readonly count: number;
-  /** The durable clock, or less of it while inner signatures are missing. */
+  /** The durable clock, or less of it while history is unverified. */
   readonly clock: ReadonlyVectorClock;
   root(): Uint8Array;
   hash(): Uint8Array;
@@ -50,9 +48,6 @@ export interface DiskSummary {
   /** Undefined while it is being built, which this call starts. */
   tree(): MerkleTree | undefined;
 }
-
-/** Resolves with the signatures of a run of one log, unchecked and in one piece. */
-export type SignatureSource = (run: readonly Batch[]) => Promise<Uint8Array | undefined>;
 
 export interface History {
   readonly summary: DiskSummary;
@@ -65,13 +60,11 @@ export interface History {
   share(accepts?: (clock: ReadonlyVectorClock) => boolean): Promise<Uint8Array[]>;
   /** `longLogBatches`, or less in a simulation. */
   readonly unit: number;
-  /** Asked for inner signatures that no peer has given. */
-  signatureSource: SignatureSource | undefined;
+  /** A mailbox with batches has been fetched. */
+  hasMailbox: boolean;
   /** The stored batches that are no edits. They stay in memory. */
   readonly records: readonly Batch[];
-  readonly isCompacted: boolean;
-  readonly mayCompact: boolean;
-  readonly signatureBytes: number;
+  /** Resolves once the edits so far are stored, and packed unless they are few. */
   compact(): Promise<void>;
   /** What users of documents have derived from them. It is stored with the checkpoint, and goes with it. */
   readonly caches: ReadonlyMap<DocumentId, Uint8Array>;
@@ -106,10 +99,6 @@ export interface History {
   tick(isClosing?: boolean): void;
   /** Sends the stored batches at these ascending log indexes, and calls `given` if all of them have left. */
   give(link: Link, logIndexes: readonly number[], given: () => void): void;
-  message(link: Link, bytes: Uint8Array): void;
-  /**
-   * Signed batches and packs that hold `batches`. By default it packs only in a compacted space, one that has
-   * dropped its inner signatures.
-   */
+  /** Signed batches and packs that hold `batches`. Without `packs`, only unsigned ones go in packs. */
   itemsOf(batches: readonly Batch[], packs?: boolean, isForReaders?: boolean): Item[];
 }

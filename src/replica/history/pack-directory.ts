@@ -4,7 +4,7 @@
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { isInRange, rangesOf, signaturesKeyOf, type Range } from '../../sync/packs/key.ts';
+import { isInRange, isShortKey, rangesOf, type Range } from '../../sync/packs/key.ts';
 import { unverifiedKey } from './history.ts';
 
 type Position = Pick<Batch, 'replicaId' | 'sequence'>;
@@ -13,41 +13,30 @@ type Entry = Range & { readonly key: string };
 export class PackDirectory {
   /** The ranges of each readable pack, by key. */
   readonly packs = new Map<string, readonly Range[]>();
-  /** Those of them whose inner signatures (those that a pack omits) are not stored. */
-  readonly unsigned = new Set<string>();
   readonly damaged = new Set<string>();
-  /** Those of them that lacked inner signatures, so that their batches were never acknowledged. */
-  readonly damagedUnsigned = new Set<string>();
+  /** The records of inner signatures that an earlier version has left. */
+  signatureKeys: readonly string[] = [];
   hasUnverifiedNote = false;
-  /** Grows with every change. */
-  version = 0;
   readonly #byLog = new Map<ReplicaId, Entry[]>();
   #lastFound = new Map<ReplicaId, Entry | undefined>();
 
   /** `keys`: all that the store has now. Other tabs add packs too. */
   merge(keys: readonly string[]): void {
-    const all = new Set(keys);
-    this.hasUnverifiedNote = all.has(unverifiedKey);
-    for (const key of keys) if (!this.damaged.has(key)) this.add(key, all.has(signaturesKeyOf(key)));
+    this.hasUnverifiedNote = keys.includes(unverifiedKey);
+    this.signatureKeys = keys.filter(isShortKey);
+    for (const key of keys) if (!this.damaged.has(key)) this.add(key);
   }
 
-  add(key: string, isSigned: boolean): void {
+  add(key: string): void {
     const ranges = this.packs.has(key) ? [] : rangesOf(key);
     if (ranges.length === 0) return;
     this.setRepaired(key);
     this.packs.set(key, ranges);
-    this.setSigned(key, isSigned);
     for (const range of ranges) {
       const entry = { ...range, key };
       if (this.#byLog.get(range.replicaId)?.push(entry) === undefined)
         this.#byLog.set(range.replicaId, [entry]);
     }
-  }
-
-  setSigned(key: string, isSigned: boolean): void {
-    if (isSigned) this.unsigned.delete(key);
-    else this.unsigned.add(key);
-    this.version++;
   }
 
   setDamaged(key: string): void {
@@ -58,15 +47,11 @@ export class PackDirectory {
       );
     this.#lastFound = new Map();
     this.packs.delete(key);
-    if (this.unsigned.delete(key)) this.damagedUnsigned.add(key);
     this.damaged.add(key);
-    this.version++;
   }
   /** The disk has the batches of this pack again. */
   setRepaired(key: string): void {
     this.damaged.delete(key);
-    this.damagedUnsigned.delete(key);
-    this.version++;
   }
 
   /** A pack with a batch at this position. After a fork, that may be of another branch. */

@@ -1,5 +1,5 @@
 /**
- * The summary of its disk that a replica with a long log sends to peers (PACK5, PACK8).
+ * The summary of its disk that a replica with a long log sends to peers (PACK8).
  *
  * Updating a Merkle root takes the full ids of a bucket, which lie in up to sixteen packs (compressed runs of
  * batches on the disk). But the disk holds a causally closed set, so a hash of its heads identifies it just
@@ -10,19 +10,15 @@ import { stateHash } from '../../clocks/state-hash.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { hashInSteps } from '../../sync/merkle-nodes.ts';
 import { MerkleTree } from '../../sync/merkle-tree.ts';
-import { rangesOf } from '../../sync/packs/key.ts';
 import { headsRootOf } from '../peers/past.ts';
 import type { HistoryPort } from './history-port.ts';
 import type { DiskSummary } from './history.ts';
-import type { PackDirectory } from './pack-directory.ts';
 
 /** A tree takes forty bytes a batch, so it is dropped once nobody has needed it for this long. */
 const treeIdleMs = 600_000;
 
 export interface SummaryContext {
   readonly port: HistoryPort;
-  readonly directory: PackDirectory;
-  readonly isCompacted: () => boolean;
   /** For each log with unverified batches, the first of them. */
   readonly unverifiedFrom: () => ReadonlyVectorClock | undefined;
   /** Packs are adding to the log, or its index is still loading. */
@@ -101,17 +97,11 @@ export class Summary implements DiskSummary {
   }
 
   get #current() {
-    const { port, directory, isCompacted, unverifiedFrom } = this.#context;
-    const key = [
-      this.count,
-      port.log.splits,
-      directory.version,
-      isCompacted(),
-      unverifiedFrom()?.size,
-    ].join();
+    const { port, unverifiedFrom } = this.#context;
+    const key = [this.count, port.log.splits, unverifiedFrom()?.size].join();
     if (this.#cache?.key !== key) {
       const root = headsRootOf(port.config.crypto, port.writeQueue.heads);
-      this.#cache = { key, clock: this.#signedClock(), heads: this.#digest(root) };
+      this.#cache = { key, clock: this.#verifiedClock(), heads: this.#digest(root) };
     }
     return this.#cache;
   }
@@ -120,16 +110,12 @@ export class Summary implements DiskSummary {
     return { root, hash: stateHash(this.#context.port.config.crypto, clock, root) };
   }
 
-  /** Each log up to its first pack that lacks signatures, or its first unverified batch. */
-  #signedClock(): ReadonlyVectorClock {
-    const { port, directory, isCompacted, unverifiedFrom } = this.#context;
+  /** Each log up to its first unverified batch. */
+  #verifiedClock(): ReadonlyVectorClock {
+    const { port, unverifiedFrom } = this.#context;
     const { durable } = port.writeQueue;
-    const unsigned = isCompacted() ? [] : [...directory.unsigned, ...directory.damagedUnsigned];
-    if (unsigned.length === 0 && unverifiedFrom() === undefined) return durable;
-    const ends = new Map(unverifiedFrom());
-    for (const key of unsigned)
-      for (const { replicaId, from } of directory.packs.get(key) ?? rangesOf(key))
-        ends.set(replicaId, Math.min(from, ends.get(replicaId) ?? Infinity));
+    const ends = unverifiedFrom();
+    if (ends === undefined) return durable;
     const clock = new Map(durable);
     for (const [name, count] of durable) {
       const end = Math.min(count, ends.get(port.log.authorOf(name)) ?? Infinity);

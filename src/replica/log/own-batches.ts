@@ -6,12 +6,13 @@
  * the next, unless the write queue lets it follow at once. Typing goes out without delay, but a burst does
  * not become one batch per character.
  */
-import type { BatchId, ReplicaId } from '../../base/ids.ts';
+import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import { batchDependenciesMax } from '../../base/limits.ts';
 import type { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import {
   encodeUnsigned,
+  textSection,
   unsignedBatch,
   type Batch,
   type BatchHeader,
@@ -25,6 +26,7 @@ import type { Documents } from '../documents/documents.ts';
 interface Ends {
   readonly clock: ReadonlyVectorClock;
   tailOf(name: ReplicaId): { readonly id: BatchId; readonly nextCounter: number } | undefined;
+  lastOf(name: ReplicaId): Batch | undefined;
   dependenciesFor(name: ReplicaId): BatchId[];
 }
 
@@ -37,6 +39,21 @@ export interface OwnBatchesContext {
   readonly documents: Pick<Documents, 'hasPending' | 'drainPending'>;
   /** Records to write, before any edit. The one that is written is removed. */
   readonly records: RecordBody[];
+}
+
+/** The text that a batch edits, if it does nothing else. */
+function typedTextOf(body: Batch['body'] | undefined): DocumentId | undefined {
+  const [section, ...others] = body?.type === 'operations' ? body.sections : [];
+  return section?.kind === textSection && others.length === 0 ? section.documentId : undefined;
+}
+
+/**
+ * The wall time for a batch's stamp. Milliseconds would be two thirds of a pack of keystrokes, so a batch that
+ * continues typing has whole seconds. The first one in a text keeps its time, by which History tells changes apart.
+ */
+export function timeOf(body: Batch['body'], previous: Batch | undefined, wallMs: number): number {
+  const text = typedTextOf(body);
+  return text !== undefined && text === typedTextOf(previous?.body) ? wallMs - (wallMs % 1000) : wallMs;
 }
 
 /**
@@ -71,7 +88,7 @@ export function closeBatch(context: OwnBatchesContext): Batch | undefined {
     sequence: log.clock.get(name) ?? 0,
     previous: tail?.id,
     dependencies: dependencies.sort(),
-    stamp: hybridClock.stamp(clock.wallMs()),
+    stamp: hybridClock.stamp(timeOf(body, log.lastOf(name), clock.wallMs())),
   };
   const { id, unsigned } = encodeUnsigned(crypto, header, body);
   return unsignedBatch(id, header, body, unsigned);

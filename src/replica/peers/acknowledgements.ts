@@ -175,18 +175,18 @@ export class Acknowledgements {
   onClock(link: Link, peer: ReplicaId, message: Extract<SyncMessage, { type: 'clock' }>): void {
     const { antiEntropy, durable } = this.#context;
     if (!message.partial) link.clock.clear();
-    // A peer can have the signatures of a batch, and lack those of its dependencies (PACK5).
-    const lacksSignatures = message.root?.every(byte => byte === 0) === true;
-    const clock = message.partial || lacksSignatures ? message.clock : this.unfolded(message.clock);
+    // A joiner can have a batch whose dependencies it has not verified yet (START1).
+    const isUnverified = message.root?.every(byte => byte === 0) === true;
+    const clock = message.partial || isUnverified ? message.clock : this.unfolded(message.clock);
     if (!message.partial && (link.resyncing || link.isPeerBack)) link.lengthWhenMet = clock.get(peer) ?? 0;
     this.#note(link, peer, clock);
-    link.root = lacksSignatures ? undefined : message.root?.slice();
+    link.root = isUnverified ? undefined : message.root?.slice();
     if (message.asks) this.sendClock(link, false, 'control');
     // The peer has few logs yet, and only changes show it that there is more.
     if (!message.partial && durable.size > clockSentMax) this.#sendChanges(link, changesForNewcomers);
     this.#learned(link, peer, !message.partial);
     if (message.root !== undefined) antiEntropy.onClock(link, peer, clock, message.root);
-    if (lacksSignatures) this.#askBeyondClock(link);
+    if (isUnverified) this.#askBeyondClock(link);
   }
 
   /** The peer lacks inner signatures, and has packs that its clock does not show. */

@@ -35,7 +35,6 @@ import { Bundler } from './bundler.ts';
 import type { ExchangeContext, Send } from './exchange-context.ts';
 import { PresenceExchange } from './presence-exchange.ts';
 import { Pushes } from './pushes.ts';
-import { signaturesMessage } from '../history/history.ts';
 
 export class Exchange {
   readonly #context: ExchangeContext;
@@ -170,10 +169,6 @@ export class Exchange {
       if (link.peer !== undefined) this.#context.members.message(link.peer, bytes);
       return;
     }
-    if (bytes[0] === signaturesMessage && link.peer !== undefined) {
-      this.#context.history?.()?.message(link, bytes);
-      return;
-    }
     const decoded = decodeSyncMessage(bytes);
     if (!decoded.ok) {
       this.#context.refuse(`message: ${decoded.reason}`, link.peer);
@@ -197,7 +192,7 @@ export class Exchange {
     const link = this.linkTable.links.get(linkId);
     if (link === undefined) return;
     this.linkTable.receivedFrom(link);
-    if (carriesBatches(kind) || kind === signaturesMessage) this.#requests.partCame(link);
+    if (carriesBatches(kind)) this.#requests.partCame(link);
   }
 
   #route(link: Link, peer: ReplicaId, message: Exclude<SyncMessage, { type: 'hello' }>): void {

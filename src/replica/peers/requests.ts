@@ -117,7 +117,7 @@ export class Requests {
     return deadlineMs(requestDeadline, link?.peer && this.#context.members.roundTripMsTo(link.peer));
   }
 
-  /** Part of a long message of batches or signatures has come. It is the answer, or what the answer waits behind. */
+  /** Part of a long message of batches has come. It is the answer, or what the answer waits behind. */
   partCame(link: Link): void {
     link.busyUntilMs = this.#context.nowMs() + this.#timeoutMsOf(link);
   }

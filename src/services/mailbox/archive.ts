@@ -1,43 +1,32 @@
 /**
- * Stores a long history in a mailbox twice: in packs (compressed runs of batches), which is what joiners
- * fetch, and as single batches, for the signatures that packs omit (MAIL16).
+ * Replaces the single batches of a long history in a mailbox by packs, which are compressed runs of them (MAIL16).
  * It also uploads a **listing**, which says what each part (upload) holds, and a **checkpoint**, a signed
  * state from which joiners can start. Nobody waits for any of this.
  */
-import { concatBytes } from '../../base/bytes.ts';
-import type { BatchId } from '../../base/ids.ts';
-import { type Batch, decodeBatch, isSigned } from '../../sync/batch.ts';
-import { countIn, runsOf } from './coverage.ts';
+import { countIn } from './coverage.ts';
 import { type Inventory, claimsOf } from './inventory.ts';
-import type { MailboxKeys } from './keys.ts';
 import { encodeListing, type Summary, type Listing } from './listing.ts';
 import type { Part } from './messages.ts';
-import { fetchParts, isFull } from './parts.ts';
+import { isFull } from './parts.ts';
 import { type Log, type MailboxFailure, type MailboxPorts, type Steps, wait } from './ports.ts';
 import type { Uploader } from './uploader.ts';
 
-/** Units of single batches in one step. */
-const unitsAtOnce = 8;
-/** Up to this many, packing a compacted space's last batches saves less than a listing takes. */
-const compactedLooseMax = 64;
+/** Packing costs two uploads, so it waits for this many single batches: about 50 kB of keystrokes. */
+const looseMax = 256;
 
 export class Archive {
   readonly #ports: MailboxPorts;
   readonly #log: Log;
-  readonly #keys: MailboxKeys;
   readonly #inventory: Inventory;
   readonly #uploader: Uploader;
   /** The ids of the other devices' listings at the last step. */
   #othersListings = '';
   /** The line broke before the mailbox had all pieces of our checkpoint. */
   #isCheckpointBroken = false;
-  /** By part, for the last run that was asked for: the signature of each batch. */
-  #signatures = new Map<string, ReadonlyMap<BatchId, Uint8Array>>();
 
-  constructor(ports: MailboxPorts, log: Log, keys: MailboxKeys, inventory: Inventory, uploader: Uploader) {
+  constructor(ports: MailboxPorts, log: Log, inventory: Inventory, uploader: Uploader) {
     this.#ports = ports;
     this.#log = log;
-    this.#keys = keys;
     this.#inventory = inventory;
     this.#uploader = uploader;
   }
@@ -60,7 +49,6 @@ export class Archive {
     if (history === undefined) return false;
     const inventory = this.#inventory;
     const uploader = this.#uploader;
-    const { unit, isCompacted, summary } = history;
     const own = yield* uploader.ownParts();
     // Two devices that work at once would upload the same batches twice.
     const others = inventory
@@ -73,26 +61,17 @@ export class Archive {
 
     const before = inventory.parts;
     const unpacked = this.unpacked();
-    let failure: MailboxFailure | undefined;
-    if (unpacked.length >= (isCompacted ? Math.min(unit, compactedLooseMax) : unit))
-      failure = yield* uploader.putAll(
-        unpacked,
-        batches => uploader.itemsOf(batches, true),
-        'packs',
-        mustYield,
-      );
-    else if (!isCompacted && !this.#isTight) {
-      const lacking = inventory.coverage(inventory.reliableParts('singles')).gaps(summary.clock);
-      const some = lacking.subarray(0, unitsAtOnce * unit);
-      failure = yield* uploader.putAll(some, batches => batches.filter(isSigned), undefined, mustYield);
-    }
+    const failure =
+      unpacked.length >= Math.min(history.unit, looseMax)
+        ? yield* uploader.putAll(unpacked, batches => uploader.itemsOf(batches, true), 'packs', mustYield)
+        : undefined;
     if (failure !== undefined) return isFull(failure) && (yield* this.makeRoom());
     const hasUploaded = inventory.parts !== before;
     if (mustYield()) return true;
     return (yield* this.list()) === undefined && hasUploaded;
   }
 
-  /** Withdraws our single batches that packs hold too, or else our checkpoint, and tells others to add none. False if that frees nothing. */
+  /** Withdraws our single batches that packs hold too, or else our checkpoint, and tells others that room is short. False if that frees nothing. */
   *makeRoom(): Steps<boolean> {
     const checkpoint = (yield* this.#uploader.ownParts()).filter(
       part => this.#inventory.kindOf(part) === 'checkpoint',
@@ -117,18 +96,21 @@ export class Archive {
     });
   }
 
-  /** Renews our checkpoint after new packs, and our listing if enough is in no listing yet. */
+  /** Renews our checkpoint after a unit of new packs, and our listing if enough is in no listing yet. */
   *list(): Steps<MailboxFailure | undefined> {
     const inventory = this.#inventory;
-    const { unit = Infinity, isCompacted = false } = this.#ports.history?.() ?? {};
-    const redundant = isCompacted || this.#isTight ? yield* this.#redundantParts() : [];
+    const { unit = Infinity } = this.#ports.history?.() ?? {};
+    const redundant = yield* this.#redundantParts();
     const unlisted = this.#unlistedBy(inventory.writersListings());
     const isDue = redundant.length > 0 || countIn(unlisted.flatMap(part => inventory.runsOf(part))) >= unit;
     // While people type, the log is ahead of the mailbox, and a checkpoint has to wait.
-    const kinds = inventory.reliableParts().map(part => inventory.kindOf(part));
+    const parts = inventory.reliableParts();
+    const later = parts
+      .slice(parts.findLastIndex(part => inventory.kindOf(part) === 'checkpoint') + 1)
+      .flatMap(part => (inventory.kindOf(part) === 'packs' ? inventory.runsOf(part) : []));
     const before = inventory.parts;
     if (
-      (this.#isCheckpointBroken || kinds.lastIndexOf('checkpoint') < kinds.lastIndexOf('packs')) &&
+      (this.#isCheckpointBroken || countIn(later) >= unit) &&
       inventory.covered >= unit &&
       (isDue || !this.#isTight)
     )
@@ -183,30 +165,5 @@ export class Archive {
     );
     if (failure === undefined) inventory.listings.set((inventory.parts.at(-1) as Part).id, listing);
     return failure;
-  }
-
-  /** The signatures of a run of one log, unchecked and in one piece. Undefined unless the mailbox has them all. */
-  *signaturesOf(batches: readonly Batch[]): Steps<Uint8Array | undefined> {
-    const inventory = this.#inventory;
-    const [run] = runsOf(batches);
-    if (run === undefined) return undefined;
-    const parts = inventory
-      .reliableParts('singles')
-      .filter(part =>
-        inventory
-          .runsOf(part)
-          .some(({ replicaId, from, to }) => replicaId === run.replicaId && from < run.to && run.from < to),
-      );
-    if (!inventory.coverage(parts).has(run)) return undefined;
-    const found = new Map([...this.#signatures].filter(([id]) => parts.some(part => part.id === id)));
-    this.#signatures = found;
-    const unread = parts.filter(({ id }) => !found.has(id));
-    for (const [id, items] of yield* fetchParts(this.#ports, this.#keys, inventory.parts, unread)) {
-      const decoded = items.map(bytes => decodeBatch(this.#ports.crypto, bytes));
-      found.set(id, new Map(decoded.flatMap(one => (one.ok ? [[one.value.id, one.value.signature]] : []))));
-    }
-    const all = [...found.values()];
-    const signatures = batches.flatMap(({ id }) => all.find(one => one.has(id))?.get(id) ?? []);
-    return signatures.length === batches.length ? concatBytes(...signatures) : undefined;
   }
 }

@@ -85,7 +85,7 @@ export class Exchange {
     this.#inventory = new Inventory(log, toHex(ports.deviceKey), noted, firstIn);
     this.#uploader = new Uploader(ports, keys, this.#inventory);
     this.#earlyStart = new EarlyStart(ports, keys, this.#inventory);
-    this.archive = new Archive(ports, log, keys, this.#inventory, this.#uploader);
+    this.archive = new Archive(ports, log, this.#inventory, this.#uploader);
   }
 
   /** As the host last listed them, with our uploads since. */

@@ -28,7 +28,7 @@ export interface Summary {
 }
 
 export interface Listing {
-  /** The mailbox had no room for single batches beside the packs. */
+  /** The mailbox has been full, so a checkpoint is not renewed for its own sake. */
   readonly isTight: boolean;
   /** By part id. */
   readonly summaries: ReadonlyMap<string, Summary>;

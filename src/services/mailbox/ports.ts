@@ -80,8 +80,6 @@ interface LongLog {
   readonly unit: number;
   readonly unverified: object | undefined;
   share(accepts: (clock: ReadonlyVectorClock) => boolean): Later<Uint8Array[]>;
-  readonly isCompacted: boolean;
-  readonly summary: { readonly clock: ReadonlyVectorClock };
   itemsOf(batches: readonly Batch[], packs?: boolean): Item[];
 }
 

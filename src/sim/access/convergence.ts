@@ -32,8 +32,8 @@ export function hasConverged(nodes: readonly AccessNode[]): boolean {
 }
 
 /**
- * A long log announces one of two root hashes (PACK8). It announces zeros while it lacks the signatures of
- * packed batches, which only a removed device may have (PACK5). A reader's tree lacks the ids below the floor.
+ * A long log announces one of two root hashes (PACK8). It announces zeros while its history is
+ * unverified. A reader's tree lacks the ids below the floor.
  */
 function acceptsRoot(replica: Replica, { durableRoot, gate }: Replica): boolean {
   return (

@@ -133,7 +133,7 @@ export class Deeds {
       .then(history => history.compact())
       .then(
         () => this.#world.saw('compactions'),
-        // The disk refuses, the tab has closed, or the space names no founder.
+        // The disk refuses, or the tab has closed.
         (error: unknown) => this.#world.say(-1, () => `does not compact: ${String(error)}`),
       );
   }

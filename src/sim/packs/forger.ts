@@ -1,7 +1,6 @@
 /** What a member with a changed client sends. It has seen every batch, but has no other device's key. */
 import { toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
-import { signaturesMessage } from '../../replica/history/history.ts';
 import type { System } from '../../space/runtime/platform.ts';
 import { encodeUnsigned, signatureBytes, withSignature, type Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
@@ -37,11 +36,5 @@ export function forgedItem(genuine: readonly Batch[], system: System): Uint8Arra
   };
   return pick(random, Object.values(forgeries))();
 }
-
-/** Spoils an answer with inner signatures, and returns other messages as they are. */
-export const withForgedSignature = (message: Uint8Array): Uint8Array =>
-  message[0] === signaturesMessage && message.length > 2 * signatureBytes
-    ? flipped(message, message.length - signatureBytes - 1)
-    : message;
 
 const flipped = (bytes: Uint8Array, at: number): Uint8Array => bytes.with(at, (bytes[at] ?? 0) ^ 1);

@@ -1,13 +1,11 @@
 /** Records what authors have written and disks have stored, and checks each transaction and message against that. */
 import { equalBytes } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
-import { signatureAt } from '../../space/history/stored-log.ts';
 import type { StoreTransaction } from '../../storage/store.ts';
 import { decodeBatch, isPack, signatureBytes, type Batch } from '../../sync/batch.ts';
 import { unbundled } from '../../sync/bundle.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { decodeSyncMessage } from '../../sync/messages.ts';
-import { signaturesKeyOf } from '../../sync/packs/key.ts';
 import { must, violationOf, type Violation } from '../checker.ts';
 import type { VirtualDevice } from '../year/device.ts';
 import { batchesInPacks } from '../year/unpack.ts';
@@ -18,12 +16,10 @@ const positionOf = (replicaId: string, sequence: number): string => `${replicaId
 export class Ledger {
   /** Every batch that its author has stored, in that order. */
   readonly written = new Map<BatchId, Batch>();
-  /** The ids in each pack that was ever stored, by its key and by the key of its signatures. */
+  /** The ids in each pack that was ever stored, by its key. */
   readonly contents = new Map<string, readonly BatchId[]>();
-  /** The founder has asked to compact. */
-  isCompacted = false;
-  /** By a device's keys, which its copies share: the positions that it has ever stored with a signature. */
-  readonly #signed = new Map<VirtualDevice['device'], Set<string>>();
+  /** By a device's keys, which its copies share: the positions that it has ever stored. */
+  readonly #stored = new Map<VirtualDevice['device'], Set<string>>();
   /** The runtime would catch what a hook throws, so the first violation waits here for `check`. */
   #violation: Violation | undefined;
 
@@ -34,12 +30,14 @@ export class Ledger {
   }
 
   #committing(device: VirtualDevice, transaction: StoreTransaction): void {
-    const { batches = [], heads = [], packs = [], packed = [], droppedPacks = [] } = transaction;
+    const { batches = [], heads = [], packs = [], packed = [] } = transaction;
     const where = (): string => `on the disk of ${device.name}`;
     for (const { batchId, bytes } of batches) {
       const own = heads.some(head => head.batchId === batchId) && decodeBatch(nobleCrypto, bytes.slice());
       if (own && own.ok) this.written.set(batchId, own.value);
-      this.#noteSigned(device, batchId, bytes.subarray(-signatureBytes));
+      const genuine = this.written.get(batchId)?.signature ?? new Uint8Array();
+      must(equalBytes(genuine, bytes.subarray(-signatureBytes)), 'every stored signature is genuine', where);
+      this.#noteStored(device, batchId);
     }
     for (const pack of packs) {
       const ids = batchesInPacks([pack]).map(({ id }) => id);
@@ -48,8 +46,8 @@ export class Ledger {
         'nothing forged is stored',
         where,
       );
-      if (ids.length > 0) this.contents.set(pack.key, ids).set(signaturesKeyOf(pack.key), ids);
-      else this.#noteSignatures(device, pack);
+      if (ids.length > 0) this.contents.set(pack.key, ids);
+      for (const id of ids) this.#noteStored(device, id);
     }
     for (const { batchId } of packed)
       must(
@@ -57,29 +55,13 @@ export class Ledger {
         'a pack holds what it replaces',
         where,
       );
-    const dropsSignaturesOnly =
-      droppedPacks.length > 0 && droppedPacks.every(key => key === signaturesKeyOf(key));
-    must(!dropsSignaturesOnly || this.isCompacted, 'only the founder compacts', where);
   }
 
-  #noteSignatures(device: VirtualDevice, { key, bytes }: { key: string; bytes: Uint8Array }): void {
-    for (const [at, id] of this.contents.get(key)?.entries() ?? []) {
-      const signature = signatureAt(bytes, at);
-      // What an access list has cut off stays unsigned.
-      if (signature.some(byte => byte !== 0)) this.#noteSigned(device, id, signature);
-    }
-  }
-  #noteSigned({ name, device }: VirtualDevice, id: BatchId, signature: Uint8Array): void {
-    const batch = this.written.get(id);
-    must(
-      batch !== undefined && equalBytes(batch.signature, signature),
-      'every stored signature is genuine',
-      () => `on the disk of ${name}`,
-    );
-    const { replicaId, sequence } = batch as Batch;
-    this.#signed.set(
+  #noteStored({ device }: VirtualDevice, id: BatchId): void {
+    const { replicaId, sequence } = this.written.get(id) as Batch;
+    this.#stored.set(
       device,
-      (this.#signed.get(device) ?? new Set<string>()).add(positionOf(replicaId, sequence)),
+      (this.#stored.get(device) ?? new Set<string>()).add(positionOf(replicaId, sequence)),
     );
   }
 
@@ -96,7 +78,6 @@ export class Ledger {
 
   check(tabs: readonly Tab[]): void {
     if (this.#violation !== undefined) throw this.#violation;
-    if (this.isCompacted) return;
     const logs = new Set<string>([...this.written.values()].map(({ replicaId }) => replicaId));
     for (const viewer of tabs)
       for (const { name, device, runtime } of tabs)
@@ -105,8 +86,8 @@ export class Ledger {
             // A branch of a fork has another name than its batches.
             count === 0 ||
               !logs.has(log) ||
-              this.#signed.get(device.device)?.has(positionOf(log, count - 1)) === true,
-            'a copy counts only with its signatures',
+              this.#stored.get(device.device)?.has(positionOf(log, count - 1)) === true,
+            'a copy counts only what it has stored',
             () => `${viewer.name} counts ${name} for ${positionOf(log, count - 1)}`,
           );
   }

@@ -2,17 +2,17 @@
 import type { BatchId } from '../../base/ids.ts';
 import type { Random } from '../../base/ports.ts';
 import { readBatchKey } from '../../storage/records.ts';
-import { rangesOf, signaturesKeyOf } from '../../sync/packs/key.ts';
+import { rangesOf } from '../../sync/packs/key.ts';
 import type { VirtualDevice } from '../year/device.ts';
 import { pick } from '../year/steps.ts';
 import type { Ledger } from './ledger.ts';
 
-/** The batches that a disk can read, with their signatures unless the space is compacted. */
+/** The batches that a disk can read. */
 export async function intactOn({ store }: VirtualDevice, ledger: Ledger): Promise<Set<BatchId>> {
   const { batches, packs = [] } = await store.load();
   const ids = batches.map(({ batchId }) => batchId);
   for (const key of packs.filter(one => rangesOf(one).length > 0)) {
-    const records = await store.readPacks(ledger.isCompacted ? [key] : [key, signaturesKeyOf(key)]);
+    const records = await store.readPacks([key]);
     if (!records.includes(undefined)) ids.push(...(ledger.contents.get(key) ?? []));
   }
   return new Set(ids);

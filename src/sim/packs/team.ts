@@ -3,17 +3,16 @@
  */
 import { assertNever } from '../../base/assert.ts';
 import { within } from '../../space/until.ts';
-import { recordKinds } from '../../sync/batch.ts';
 import { encodeSyncMessage } from '../../sync/messages.ts';
 import { must } from '../checker.ts';
 import { VirtualDevice } from '../year/device.ts';
 import { eventually } from '../year/violation.ts';
 import type { VirtualWorld } from '../year/world.ts';
 import { checkBackup, checkConverged, checkDisk, checkMailboxes, checkSaved } from './checkers.ts';
-import { forgedItem, withForgedSignature } from './forger.ts';
+import { forgedItem } from './forger.ts';
 import { Ledger } from './ledger.ts';
 import type { PacksPlan, Step } from './plan.ts';
-import { intactOn, rot } from './rot.ts';
+import { rot } from './rot.ts';
 import { Tab } from './tab.ts';
 
 /** Ana founds the space. Eli is the forger, and the one whom a key rotation removes. */
@@ -31,7 +30,6 @@ export class Team {
   readonly #rotted = new Set<VirtualDevice>();
   #joined = 0;
   #letters = 0;
-  #isForging = false;
 
   constructor(world: VirtualWorld, plan: PacksPlan) {
     this.#world = world;
@@ -128,7 +126,7 @@ export class Team {
         announce('Eli sends forgeries');
         return this.#forge();
       case 'compact':
-        announce(`${name} signs a compaction`);
+        announce(`${name} compacts`);
         return this.#compact(tab);
       case 'lock':
         return this.#removeEli(announce);
@@ -163,7 +161,6 @@ export class Team {
   }
 
   readonly #sending = (tab: Tab, bytes: Uint8Array): Uint8Array => {
-    if (this.#isForging && tab === this.#eli) return withForgedSignature(bytes);
     this.#ledger.sending(tab, bytes);
     return bytes;
   };
@@ -217,7 +214,6 @@ export class Team {
   async #forge(): Promise<void> {
     const eli = this.#eli;
     const { system } = this.#world;
-    this.#isForging = true;
     await eli.open();
     await this.#world.sleep(500);
     const genuine = [...this.#ledger.written.values()].slice(-20);
@@ -229,13 +225,7 @@ export class Team {
 
   async #compact(tab: Tab): Promise<void> {
     await tab.open();
-    const { driver, replica } = tab.runtime;
-    if (tab.device.device !== this.#founder.device.device)
-      driver.record({ type: 'record', kind: recordKinds.compaction, bytes: new Uint8Array() });
-    else if (replica.history !== undefined && !tab.device.disk.isFull) {
-      this.#ledger.isCompacted = true;
-      await replica.history.compact();
-    }
+    if (!tab.device.disk.isFull) await tab.runtime.replica.history?.compact();
   }
 
   /** Only if the founder is shown everybody else as able to stay. The scenario `locks` has the other cases. */
@@ -251,31 +241,14 @@ export class Team {
     await within(this.#world.system, 60_000, driver, () => !locks.state.isMoving);
   }
 
-  /** Eli may have left with the only inner signatures of a pack. Then only compacting helps (PACK5). */
-  async #areSignaturesGone(members: readonly Tab[]): Promise<boolean> {
-    const copies = await Promise.all(members.map(({ device }) => intactOn(device, this.#ledger)));
-    const packed = members
-      .flatMap(({ device }) => [...device.store.rows.pack.keys()])
-      .flatMap(key => this.#ledger.contents.get(key) ?? []);
-    const ownLogs = new Set(members.flatMap(({ device }) => [...device.store.rows.head.keys()]));
-    return packed.some(
-      id =>
-        !ownLogs.has(this.#ledger.written.get(id)?.replicaId ?? '') && !copies.some(intact => intact.has(id)),
-    );
-  }
-
   async #heal(): Promise<void> {
     const world = this.#world;
     this.story.push('then the faults end, and everybody reloads');
-    this.#isForging = false;
     world.network.links.partition([]);
     for (const { device } of this.tabs) device.disk.isFull = false;
     for (const tab of this.tabs) await tab.close();
     const isRestricted = this.#founder.device.disk.keyring?.key !== undefined;
     const members = this.tabs.filter(tab => !isRestricted || !this.#isElis(tab));
-    const mustCompact = (isRestricted || 'forge' in this.counts) && (await this.#areSignaturesGone(members));
-    if (mustCompact) await this.#compact(this.#founder);
-    await this.#founder.close();
     // Two copies of a profile push each other off their links, so they take turns until each has its own name.
     const twins = members.filter(({ device }) =>
       members.some(other => other.device !== device && other.device.device === device.device),

@@ -84,7 +84,7 @@ export class Club {
   #compact(): void {
     const { state, replica } = this.founder.runtime;
     const { history } = replica;
-    if (state !== 'running' || history?.mayCompact !== true || history.isCompacted) return;
+    if (state !== 'running' || history === undefined) return;
     this.story.push(`${this.founder.name} compacts the space`);
     // A crash or a full disk may interrupt it.
     history.compact().then(

@@ -8,7 +8,7 @@ import { PackDirectory } from '../../replica/history/pack-directory.ts';
 import type { BatchKey, StoredSpace } from '../../storage/store.ts';
 import { isSigned, type Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { signaturesKeyOf } from '../../sync/packs/key.ts';
+import { shortKeyOf } from '../../sync/packs/key.ts';
 import { encodePack } from '../../sync/packs/pack.ts';
 import { readPack } from '../history/stored-log.ts';
 import type { Platform } from '../runtime/platform.ts';
@@ -61,6 +61,6 @@ export function replacePacks(rests: ReadonlyMap<string, readonly Batch[]>) {
   return {
     batches: all.filter(rest => rest.every(isSigned)).flat(),
     packs: all.filter(rest => !rest.every(isSigned)).map(rest => encodePack(nobleCrypto, rest)),
-    droppedPacks: [...rests.keys()].flatMap(key => [key, signaturesKeyOf(key)]),
+    droppedPacks: [...rests.keys()].flatMap(key => [key, shortKeyOf(key)]),
   };
 }

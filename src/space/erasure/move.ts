@@ -5,9 +5,8 @@
  */
 import { keys as storedKeys } from '../../base/stored-keys.ts';
 import { assert } from '../../base/assert.ts';
-import { equalBytes, utf8, toHex } from '../../base/bytes.ts';
+import { equalBytes, utf8 } from '../../base/bytes.ts';
 import { catalogueIdOf, replicaIdOf, type BatchId } from '../../base/ids.ts';
-import { isFounderOf } from '../../base/space-keys.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { unverifiedKey } from '../../replica/history/history.ts';
@@ -17,7 +16,6 @@ import type { CommitResult, StoreTransaction } from '../../storage/store.ts';
 import {
   decodeBatch,
   encodeUnsigned,
-  recordKinds,
   signedMessage,
   type Batch,
   type Certificate,
@@ -167,9 +165,6 @@ export async function move(runtime: SpaceRuntime, progress: Progress): Promise<R
   if (!hasBase && !gate.owesBase) throw new TransientFailure('the disk has no base yet');
 
   const bodies: Body[] = recordsOf(gate, counting);
-  // The base's signer has signed an access list, so its record counts (PACK9).
-  if (!hasBase && wasCompacted(runtime, gate, counting))
-    bodies.push({ type: 'record', kind: recordKinds.compaction, bytes: new Uint8Array() });
   for (const ofDocument of conversion.carried)
     for (const some of inGroups(
       ofDocument,
@@ -230,22 +225,6 @@ async function store({ driver }: SpaceRuntime, transaction: StoreTransaction): P
   const result = await new Promise<CommitResult>(resolve => driver.store(transaction, resolve));
   if (!result.ok)
     throw new TransientFailure(`the disk refuses the move: ${result.reason}`, { cause: result.cause });
-}
-
-function wasCompacted(
-  { credentials: { secret } }: SpaceRuntime,
-  gate: Gate,
-  counting: readonly Batch[],
-): boolean {
-  return counting.some(({ body, replicaId }) => {
-    const key =
-      body.type === 'record' && body.kind === recordKinds.compaction ? gate.keyOf(replicaId) : undefined;
-    if (key === undefined) return false;
-    const hasSignedAccessList = gate.records.some(
-      ({ type, signer }) => type === 'lock' && signer === toHex(key),
-    );
-    return hasSignedAccessList || (secret !== undefined && isFounderOf(nobleCrypto, secret, key));
-  });
 }
 
 /** The access lists and the latest names that the new generation lacks. */

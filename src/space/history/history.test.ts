@@ -4,7 +4,7 @@ import { isBlockKey } from '../../replica/history/batch-index.ts';
 import { VirtualDevice } from '../../sim/year/device.ts';
 import { isPack, isSigned, recordKinds } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { rangesOf, signaturesKeyOf } from '../../sync/packs/key.ts';
+import { isShortKey, rangesOf, shortKeyOf } from '../../sync/packs/key.ts';
 import { encodePack } from '../../sync/packs/pack.ts';
 import { copyLog, missingEntry } from '../backup/copy-log.ts';
 import { feedBatches } from '../backup/ingest-backup.ts';
@@ -12,6 +12,7 @@ import { storedBatches } from '../reading/whole-log.testing.ts';
 import { MailboxService } from '../services/mailbox.ts';
 import { reopen, Scene } from './scene.testing.ts';
 import { until } from '../until.ts';
+import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 
 const typed = 'a'.repeat(200);
 
@@ -32,9 +33,7 @@ function story(name: string, run: (scene: Scene, ana: VirtualDevice) => Promise<
 const packsOf = ({ store }: VirtualDevice) =>
   [...store.rows.pack].filter(([key]) => rangesOf(key).length > 0);
 const blocksOf = ({ store }: VirtualDevice) => [...store.rows.pack.keys()].filter(isBlockKey).sort();
-const signaturesOf = (device: VirtualDevice) =>
-  device.store.rows.pack.size - packsOf(device).length - blocksOf(device).length;
-const compact = async ({ runtime }: VirtualDevice) => (await runtime.history()).compact();
+const signaturesOf = ({ store }: VirtualDevice) => [...store.rows.pack.keys()].filter(isShortKey).length;
 const hasText = (device: VirtualDevice, text: string) =>
   until(device.runtime.driver, () => device.page.text() === text);
 const lostOf = ({ runtime }: VirtualDevice) => runtime.replica.history?.lostCount;
@@ -43,14 +42,15 @@ const take = ({ runtime: { replica, driver } }: VirtualDevice, items: Uint8Array
 const logOf = ({ runtime }: VirtualDevice) => storedBatches(runtime);
 
 story(
-  '[PACK4] compressed packs replace single records and outbox rows, and give back the same signed batches',
+  '[PACK4] compressed packs replace single records and outbox rows, and give back the same batches',
   async (_, ana) => {
     expect(ana.store.rows.batch.size).toBeLessThan(16);
     expect(ana.store.rows.outbox.size).toBeLessThan(17);
     const { pill } = ana.runtime.replica.status();
     await reopen(ana);
     expect(ana.runtime.replica.status().pill).toEqual(pill);
-    expect((await logOf(ana)).filter(isSigned)).toHaveLength(201);
+    expect(await logOf(ana)).toHaveLength(201);
+    expect(signaturesOf(ana)).toBe(0);
   },
 );
 
@@ -67,7 +67,7 @@ story('[PACK4] a store of single records migrates through crashes and a full dis
     ana.disk.isFull = round % 3 === 0;
     await scene.settle(1600 + 37 * round);
   }
-  expect((await logOf(ana)).filter(isSigned)).toHaveLength(401);
+  expect(await logOf(ana)).toHaveLength(401);
 });
 
 story(
@@ -88,46 +88,23 @@ story(
   },
 );
 
-story(
-  '[PACK5] a new device writes before it has the signatures of packed batches, and counts as a copy only after',
-  async (scene, ana) => {
-    const bo = await scene.join('Bo');
-    await hasText(bo, typed);
-    bo.append('b');
-    await hasText(ana, `${typed}b`);
-    await scene.settle(1000);
-    expect(signaturesOf(bo)).toBe(0);
-    expect(ana.runtime.replica.status().peers[0]?.behind).toBeGreaterThan(200);
-    await reopen(bo);
-    await scene.settle();
-    expect(ana.runtime.replica.status().peers).toMatchObject([{ behind: 0 }]);
-    expect((await logOf(bo)).every(isSigned)).toBe(true);
-    expect(ana.store.rows.outbox.size).toBe(0);
-  },
-);
+story('[PACK5] a new device counts as a copy once it has stored the packs', async (scene, ana) => {
+  const bo = await scene.join('Bo');
+  await hasText(bo, typed);
+  bo.append('b');
+  await hasText(ana, `${typed}b`);
+  await scene.settle(1000);
+  expect(ana.runtime.replica.status().peers).toMatchObject([{ behind: 0 }]);
+  expect(ana.store.rows.outbox.size).toBe(0);
+});
 
-story(
-  '[PACK5] a new device without the signatures of packed batches passes the history on',
-  async (scene, ana) => {
-    await hasText(await scene.join('Bo'), typed);
-    scene.isolate(ana.name);
-    const cy = await scene.join('Cy');
-    await scene.settle();
-    expect(cy.page.text()).toBe(typed);
-  },
-);
-
-story(
-  '[PACK5] an unsigned pack that a second tab stored does not hide the signatures on the disk',
-  async (scene, ana) => {
-    const pack = encodePack(nobleCrypto, (await logOf(ana)).slice(150));
-    await ana.store.commit({ packs: [pack], snapshot: null, durability: 'strict' });
-    await reopen(ana);
-    await scene.settle();
-    expect(signaturesOf(ana)).toBe(packsOf(ana).length);
-    expect((await logOf(ana)).filter(isSigned)).toHaveLength(201);
-  },
-);
+story('[PACK5] a new device passes the history on', async (scene, ana) => {
+  await hasText(await scene.join('Bo'), typed);
+  scene.isolate(ana.name);
+  const cy = await scene.join('Cy');
+  await scene.settle();
+  expect(cy.page.text()).toBe(typed);
+});
 
 story('[PACK1] a pack with a changed batch is refused whole', async (scene, ana) => {
   const bo = await scene.join('Bo', { isProbe: true });
@@ -141,15 +118,17 @@ story('[PACK1] a pack with a changed batch is refused whole', async (scene, ana)
 
 story('[PACK3] a peer that holds part of a pack stores only the rest', async (scene, ana) => {
   const [bo, log] = [await scene.join('Bo', { isProbe: true }), await logOf(ana)];
-  await take(
-    bo,
-    log.slice(0, 5).map(({ bytes }) => bytes),
-  );
-  await hasText(bo, 'aaaa');
+  // Its first pack ends with a signature.
+  const held = log.findIndex((batch, at) => at > 0 && isSigned(batch)) + 1;
+  await take(bo, [encodePack(nobleCrypto, log.slice(0, held)).bytes]);
+  await hasText(bo, 'a'.repeat(held - 1));
   await take(bo, [encodePack(nobleCrypto, log).bytes]);
   await reopen(bo);
   expect(bo.page.text()).toBe(typed);
-  expect(packsOf(bo).flatMap(([key]) => rangesOf(key))).toMatchObject([{ from: 5, count: 196 }]);
+  expect(packsOf(bo).flatMap(([key]) => rangesOf(key))).toEqual(
+    expect.arrayContaining([expect.objectContaining({ from: held, count: 201 - held })]),
+  );
+  expect(packsOf(bo)).toHaveLength(2);
 });
 
 story(
@@ -181,7 +160,6 @@ story(
   '[PACK2] packed batches that an access list excludes serve only to verify the rest, and are never shown',
   async (scene, ana) => {
     const [bo, eli] = [await scene.join('Bo'), await scene.join('Eli')];
-    await compact(ana);
     await scene.settle();
     await scene.type(eli, 5, 'e');
     await scene.settle(2000);
@@ -242,7 +220,7 @@ story(
 );
 
 story(
-  '[PACK5] packed batches that an access list excluded get their signatures once they are admitted',
+  '[PACK2] packed batches that an access list excluded count once their author is let in again',
   async (scene, ana) => {
     const bo = await scene.join('Bo');
     const eli = await scene.join('Eli');
@@ -279,7 +257,6 @@ story(
     scene.isolate();
     await scene.settle();
     expect(bo.page.text()).toBe(`${typed}eeeeeXXXXX`);
-    expect((await logOf(bo)).filter(batch => !isSigned(batch))).toHaveLength(0);
   },
 );
 
@@ -310,10 +287,9 @@ story(
 
 for (const keys of [100, 60])
   story(
-    `[PACK8] a fork inside compacted packs keeps both branches, of 100 and ${String(keys)} keys`,
+    `[PACK8] a fork inside packs keeps both branches, of 100 and ${String(keys)} keys`,
     async (scene, ana) => {
       const bo = await scene.join('Bo');
-      await compact(ana);
       await scene.settle();
       const copy = Object.values(ana.store.rows).map(rows => [rows, [...rows]] as const);
       await scene.type(ana, 100, 'x');
@@ -360,62 +336,57 @@ for (const hasCheckpoint of [true, false])
       expect(lostOf(bo)).toBe(0);
       expect((await copyLog(bo.runtime)).missing).toBe(0);
       await reopen(bo);
-      expect((await logOf(bo)).filter(isSigned).length).toBe(bo.runtime.replica.delivered.length);
+      expect((await logOf(bo)).length).toBe(bo.runtime.replica.delivered.length);
       expect(bo.page.text()).toBe(typed);
     },
   );
 
-story('[PACK9] only the founder compacts, and then every device drops its signatures', async (scene, ana) => {
-  const bo = await scene.join('Bo');
-  await scene.settle();
-  await expect(compact(bo)).rejects.toThrow('only the device that founded');
-  bo.runtime.driver.record({ type: 'record', kind: recordKinds.compaction, bytes: new Uint8Array() });
-  await scene.settle();
-  expect([ana, bo].map(signaturesOf)).not.toContain(0);
-  await compact(ana);
-  const cy = await scene.join('Cy');
-  await scene.settle();
-  expect([ana, bo, cy].map(signaturesOf)).toEqual([0, 0, 0]);
-  expect(ana.runtime.replica.status().peers).toMatchObject([{ behind: 0 }, { behind: 0 }]);
-});
-
-for (const isFounders of [true, false])
-  story(
-    `[PACK9] a new access list renews a compaction only if a founder signed it: ${String(isFounders)}`,
-    async (scene, ana) => {
-      const bo = await scene.join('Bo');
-      const [signer, locker] = isFounders ? [ana, bo] : [bo, ana];
-      await scene.settle();
-      signer.runtime.driver.record({ type: 'record', kind: recordKinds.compaction, bytes: new Uint8Array() });
-      await scene.settle(3000);
-      await signer.runtime.close();
-      locker.store.rows.pack.delete(signaturesKeyOf(packsOf(locker)[0]![0]));
-      await locker.runtime.locks.lock({ stay: [], name: locker.name });
-      await scene.settle();
-      expect(locker.runtime.replica.history?.isCompacted).toBe(isFounders);
-    },
-  );
-
 story(
-  '[PACK10] backups and the mailbox hold single batches until the space is compacted, and then packs',
+  '[PACK9] the inner signatures and the record of an earlier version go unnoticed',
   async (scene, ana) => {
-    const backup = async () => [...(await copyLog(ana.runtime)).backup.batches];
-    const mailbox = new MailboxService(ana.runtime, { isOnByDefault: true });
+    ana.runtime.driver.record({ type: 'record', kind: recordKinds.compaction, bytes: new Uint8Array() });
+    await ana.runtime.close();
+    const packs = packsOf(ana).map(([key]) => ({ key: shortKeyOf(key), bytes: new Uint8Array(64).fill(1) }));
+    await ana.store.commit({ packs, durability: 'strict' });
+    await ana.open();
+    expect(signaturesOf(ana)).toBeGreaterThan(0);
+    const bo = await scene.join('Bo');
     await scene.settle();
-    expect((await backup()).some(isPack)).toBe(false);
-    await compact(ana);
-    await scene.settle(90_000);
-    expect(mailbox.status.isCurrent).toBe(true);
-    const [bo, cy] = [await scene.join('Bo', { isProbe: true }), await scene.join('Cy', { isProbe: true })];
-    await new MailboxService(bo.runtime).sync();
-    await take(cy, await backup());
-    for (const guest of [bo, cy]) {
-      await reopen(guest);
-      expect(guest.page.text()).toBe(typed);
-      expect(guest.store.rows.batch.size).toBeLessThan(16);
-    }
+    expect([signaturesOf(ana), bo.page.text()]).toEqual([0, typed]);
   },
 );
+
+story('[PACK9] any member’s compact() packs what is due without waiting for a pause', async scene => {
+  const bo = await scene.join('Bo');
+  await scene.settle();
+  await scene.type(bo, 24);
+  expect(bo.store.rows.batch.size).toBeGreaterThan(20);
+  await (await bo.runtime.history()).compact();
+  expect(bo.store.rows.batch.size).toBeLessThan(4);
+});
+
+story('[PACK12] continued typing is stamped in whole seconds, and still in causal order', async (_, ana) => {
+  const stamps = (await logOf(ana)).map(({ stamp }) => stamp);
+  expect(new Set(stamps.map(({ wallMs }) => wallMs)).size).toBeLessThan(15);
+  expect(stamps.slice(1).every((stamp, at) => compareHybridTime(stamps[at]!, stamp) < 0)).toBe(true);
+});
+
+story('[PACK10] backups and the mailbox hold packs', async (scene, ana) => {
+  const backup = async () => [...(await copyLog(ana.runtime)).backup.batches];
+  const mailbox = new MailboxService(ana.runtime, { isOnByDefault: true });
+  await scene.settle();
+  expect((await backup()).some(isPack)).toBe(true);
+  await scene.settle(90_000);
+  expect(mailbox.status.isCurrent).toBe(true);
+  const [bo, cy] = [await scene.join('Bo', { isProbe: true }), await scene.join('Cy', { isProbe: true })];
+  await new MailboxService(bo.runtime).sync();
+  await take(cy, await backup());
+  for (const guest of [bo, cy]) {
+    await reopen(guest);
+    expect(guest.page.text()).toBe(typed);
+    expect(guest.store.rows.batch.size).toBeLessThan(16);
+  }
+});
 
 story('the space of packed records is reclaimed once, when typing has paused', async (scene, ana) => {
   const reclaim = vi.fn(() => Promise.resolve());

@@ -11,7 +11,6 @@ import {
   longLogBatches,
   type History,
   type Prefix,
-  type SignatureSource,
   unverifiedKey,
   wantsCheckpointField,
 } from '../../replica/history/history.ts';
@@ -22,15 +21,14 @@ import { Summary } from '../../replica/history/summary.ts';
 import type { HistoryPort } from '../../replica/history/history-port.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import type { PackReader } from '../../storage/store.ts';
-import { isSigned, signatureBytes, type Batch } from '../../sync/batch.ts';
+import type { Batch } from '../../sync/batch.ts';
 import { span } from '../../sync/numbers.ts';
-import { type Range, signaturesKeyOf } from '../../sync/packs/key.ts';
+import { type Range, shortKeyOf } from '../../sync/packs/key.ts';
 import { itemsOf, type Item, type IngestedPack } from '../../sync/packs/items.ts';
 import type { Platform } from '../runtime/platform.ts';
 import { inSlices } from '../runtime/in-slices.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until, within } from '../until.ts';
-import { compact, dropSignatures, hasFormerFounderCompacted, isFounder, isRecordOf } from './compaction.ts';
 import { Context } from './context.ts';
 import { readPredecessors, replayPrefix } from './fork-replay.ts';
 import type { UnverifiedHistory } from './joiner/unverified-history.ts';
@@ -42,7 +40,6 @@ import { ingestNextPack, ingestPack } from './intake.ts';
 import { Packer } from './packer.ts';
 import { countLacked, Scrubber } from './scrubber.ts';
 import { Sender } from './sender.ts';
-import { Signatures } from './signatures.ts';
 import { StoredLog } from './stored-log.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 
@@ -66,7 +63,6 @@ function jobsOf(context: Context, index: BatchIndex) {
     packer: new Packer(context),
     scrubber: new Scrubber(context),
     sender: new Sender(context),
-    signatures: new Signatures(context),
     blocks: new IndexBlocks(context, index),
   };
 }
@@ -84,12 +80,11 @@ export class LongHistory implements History {
   /** A shared checkpoint is being stored, which none of our own may replace. */
   #isAdopting = false;
   #mayNeedSalvage = false;
-  signatureSource: SignatureSource | undefined;
+  hasMailbox = false;
   readonly records: Batch[] = [];
   readonly caches = new Map<DocumentId, Uint8Array>();
   /** Undefined until it has started, which a replica that is only read never does. */
   #jobs: ReturnType<typeof jobsOf> | undefined;
-  #compaction: { records: number; access: unknown; isCompacted: boolean } | undefined;
   /** The log index from which somebody wants the log in memory, and when they last asked. */
   #wanted = { from: Infinity, atMs: -Infinity };
   /** The log indexes at which batches wait to fork a log. While there are any, memory drops nothing. */
@@ -100,7 +95,6 @@ export class LongHistory implements History {
   /** When it started, or a pack last added to the log, which then had `#length` batches. */
   #busyMs = 0;
   #length = 0;
-  #recordCount = 0;
 
   /** Takes over from a replica that has all its batches in memory, or none yet. */
   constructor(
@@ -121,8 +115,6 @@ export class LongHistory implements History {
     );
     this.summary = new Summary({
       port,
-      directory,
-      isCompacted: () => this.isCompacted,
       unverifiedFrom: () => this.unverified?.firsts,
       isReceiving: () =>
         this.unverified !== undefined ||
@@ -136,38 +128,26 @@ export class LongHistory implements History {
   /** Called after every step of the replica. */
   run(runtime: SpaceRuntime): void {
     const isFirst = this.#jobs === undefined;
-    const { context, sender, signatures } = (this.#jobs ??= jobsOf(new Context(this, runtime), this.index));
+    const { context, sender } = (this.#jobs ??= jobsOf(new Context(this, runtime), this.index));
     if (isFirst) this.#mayNeedSalvage = this.unverified === undefined && this.log.directory.hasUnverifiedNote;
     const hasPacks = this.port.inbox.packs.length > 0;
     const { delivered } = this.port.log;
     if (isFirst || (delivered.length > this.#length && delivered.at(-1)?.pack)) this.#busyMs = context.nowMs;
     this.#length = delivered.length;
-    const hasNewRecords = this.records.length !== this.#recordCount;
-    this.#recordCount = this.records.length;
-    // At once, since an access list's signer may not stay for long.
-    if (
-      hasNewRecords &&
-      !this.isCompacted &&
-      this.port.config.gate?.isBehind === false &&
-      this.mayCompact &&
-      hasFormerFounderCompacted(context, this.records)
-    )
-      context.run('compacting', () => this.compact().then(() => false));
     // Another tab may have packed before this history began.
     if (isFirst) context.run('listing', () => this.log.refresh().then(() => false));
     this.unverified?.run(context);
     if (this.#mayNeedSalvage) context.run('salvaging', () => this.#salvage());
     if (hasPacks) context.run('unpacking', () => ingestNextPack(context));
     if (sender.isDue) context.run('sending', () => sender.step());
-    if (signatures.requests.size > 0) context.run('sending signatures', () => signatures.answerNext());
   }
 
   tick(isClosing = false): void {
     // While history is unverified, the disk keeps the shared checkpoint, and nothing can be read back.
     if (this.#jobs === undefined || this.unverified !== undefined || this.#isAdopting) return;
-    const { context, packer, scrubber, signatures, blocks } = this.#jobs;
+    const { context, packer, scrubber, blocks } = this.#jobs;
     const { port, log, summary } = this;
-    const { packs, unsigned, damaged } = log.directory;
+    const { damaged } = log.directory;
     const { nowMs } = context;
     if (nowMs - this.#wanted.atMs > recalledForMs) this.#wanted.from = Infinity;
     const isPlain = this.#isPlain;
@@ -194,9 +174,6 @@ export class LongHistory implements History {
     if (isPlain && blocks.isStoreDue) context.run('storing the index', () => blocks.store());
     if (nowMs >= scrubber.dueMs) context.run('scrubbing', () => scrubber.step());
     if (log.lost.size + damaged.size > 0) context.run('repairing', () => scrubber.repair(), repairEveryMs);
-    if (this.isCompacted) {
-      if (packs.size > unsigned.size) context.run('compacting', () => dropSignatures(context));
-    } else if (unsigned.size > 0) context.run('fetching signatures', () => signatures.fetchNext(), 500);
   }
 
   /**
@@ -211,15 +188,23 @@ export class LongHistory implements History {
     return (this.#jobs as ReturnType<typeof jobsOf>).context;
   }
 
+  async compact(): Promise<void> {
+    const { packer } = this.#jobs as ReturnType<typeof jobsOf>;
+    const { port } = this;
+    const { driver, jobs } = this.#context.runtime;
+    const isStored = (): boolean => !driver.replica.isBatching && port.writeQueue.unstoredCount === 0;
+    await until(driver, () => isStored() || driver.failure !== undefined, jobs.signal);
+    if (!isStored()) throw new TransientFailure('the disk refuses', { cause: driver.failure?.cause });
+    if (this.unverified !== undefined || !this.#isPlain || port.config.gate?.isBehind === true) return;
+    await this.loadIndex();
+    while (await packer.step(true));
+  }
+
   // ── The disk ──────────────────────────────────────────────────────────────────────────────────────────────
 
   stored(batch: Batch, isRepair = false): void {
     const { log, summary } = this;
-    if (batch.pack !== undefined) {
-      log.directory.add(batch.pack.key, false);
-      // An access list may have cut it off when the pack's signatures were fetched.
-      if (!isSigned(batch)) log.directory.setSigned(batch.pack.key, false);
-    }
+    if (batch.pack !== undefined) log.directory.add(batch.pack.key);
     if (isRepair && this.unverified !== undefined) {
       this.unverified.stored();
       return;
@@ -398,7 +383,7 @@ export class LongHistory implements History {
     // A sequence number does not identify the branch of a waiting batch.
     if (log.waitingCount > 0) return [];
     return [...this.log.directory.packs].flatMap(([key, ranges]) =>
-      ranges.every(isCounted) && ranges.some(hasBranch) ? signaturesKeyOf(key) : [],
+      ranges.every(isCounted) && ranges.some(hasBranch) ? shortKeyOf(key) : [],
     );
   }
 
@@ -463,43 +448,13 @@ export class LongHistory implements History {
   give(link: Link, logIndexes: readonly number[], given: () => void): void {
     this.#jobs?.sender.add({ link, logIndexes, given });
   }
-  message(link: Link, bytes: Uint8Array): void {
-    this.#jobs?.signatures.message(link, bytes);
-  }
 
-  itemsOf(batches: readonly Batch[], packs = this.isCompacted, isForReaders = false): Item[] {
+  itemsOf(batches: readonly Batch[], packs = true, isForReaders = false): Item[] {
     return itemsOf(this.port.config.crypto, batches, packs ? exportedPackMin : Infinity, isForReaders);
   }
   /** For a mailbox, which must know what each pack has proved to hold. */
   ingestPack(bytes: Uint8Array): Promise<IngestedPack | undefined> {
     const context = this.#context;
     return ingestPack(context, bytes, this.port.config.replicaId).finally(() => context.flush());
-  }
-
-  // ── Compaction ────────────────────────────────────────────────────────────────────────────────────────────
-
-  get isCompacted(): boolean {
-    const { records, port } = this;
-    const access = port.config.gate?.access;
-    if (this.#jobs === undefined) return false;
-    if (port.log.floor?.fields.isCompacted === true) return true;
-    if (this.#compaction?.records !== records.length || this.#compaction.access !== access) {
-      const isCompacted = records.some(
-        record =>
-          isRecordOf(record, 'compaction') && isFounder(this.#context, port.devices.keyOf(record.replicaId)),
-      );
-      this.#compaction = { records: records.length, access, isCompacted };
-    }
-    return this.#compaction.isCompacted;
-  }
-  get mayCompact(): boolean {
-    return isFounder(this.#context, this.port.config.device.deviceKey);
-  }
-  /** What compacting would save on each device. */
-  get signatureBytes(): number {
-    return this.isCompacted ? 0 : this.summary.count * signatureBytes;
-  }
-  compact(): Promise<void> {
-    return compact(this.#context);
   }
 }

@@ -13,7 +13,7 @@ import type { Replica } from '../../replica/replica.ts';
 import type { BatchKey, PackReader, Snapshot, StoredSpace, StoreTransaction } from '../../storage/store.ts';
 import type { Batch } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { signaturesKeyOf } from '../../sync/packs/key.ts';
+import { shortKeyOf } from '../../sync/packs/key.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 import type { Platform } from '../runtime/platform.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
@@ -145,7 +145,7 @@ export class HistoryEngine {
     const unpacked: Batch[][] = [];
     for (const [key, ranges] of directory.packs)
       if (
-        skipped?.has(signaturesKeyOf(key)) !== true &&
+        skipped?.has(shortKeyOf(key)) !== true &&
         ranges.some(({ replicaId, from, count }) => from + count > (beyond?.clock.get(replicaId) ?? 0))
       )
         unpacked.push(await readPack(nobleCrypto, this.#reader, directory, key));
@@ -187,7 +187,7 @@ function addReceived({ directory, packed }: Unpacked, journal: readonly StoreTra
     const batches = directory.packs.has(key) ? undefined : decodePack(nobleCrypto, bytes);
     if (batches?.ok !== true) continue;
     packed.push(...batches.value);
-    directory.add(key, false);
+    directory.add(key);
   }
 }
 

@@ -1,12 +1,10 @@
 /**
- * Replaces stored batches by packs (compressed runs of them), one transaction a pack (PACK4). This also
- * migrates older stores.
+ * Replaces stored batches by packs (compressed runs of them), one transaction a pack (PACK4). It also
+ * deletes the inner signatures that versions up to 2.0 stored beside their packs (PACK9).
  */
 import { assert } from '../../base/assert.ts';
-import { concatBytes } from '../../base/bytes.ts';
 import type { OutboxRow, StoreTransaction } from '../../storage/store.ts';
 import { isSigned, type Batch } from '../../sync/batch.ts';
-import { signaturesKeyOf } from '../../sync/packs/key.ts';
 import { countFitting, decodePack, encodePack } from '../../sync/packs/pack.ts';
 import type { Context } from './context.ts';
 
@@ -23,6 +21,7 @@ export class Packer {
   #packedMs = Infinity;
   /** What an earlier visit left is packed even if it is little. */
   readonly #inherited: number;
+  #running: Promise<boolean> = Promise.resolve(false);
 
   constructor(context: Context) {
     this.#context = context;
@@ -33,12 +32,16 @@ export class Packer {
   }
 
   get isDue(): boolean {
+    return this.#context.state.log.directory.signatureKeys.length > 0 || this.#isPackDue(false);
+  }
+
+  #isPackDue(isUrgent: boolean): boolean {
     const { nowMs, state } = this.#context;
     const { summary, unit, port } = state;
     // Tabs share the disk. The first gets a head start, so that they seldom pack the same batches.
-    const lag = port.config.tabIndex * (unit / 4);
+    const lag = isUrgent ? 0 : port.config.tabIndex * (unit / 4);
     // One early loose batch must not make a single tick walk through the whole log.
-    const end = Math.min(summary.count, this.#next + 32 * unit);
+    const end = Math.min(summary.count, isUrgent ? Infinity : this.#next + 32 * unit);
     for (; this.#next < end && this.#loose.length < 2 * unit + lag; this.#next++) {
       if (this.#isLoose(this.#next)) this.#loose.push(this.#next);
       this.#grownMs = nowMs;
@@ -46,19 +49,29 @@ export class Packer {
     const isInherited = (this.#loose[unit / 4 + lag] ?? Infinity) < this.#inherited;
     const count = this.#loose.length - lag;
     return (
-      count >= 2 * unit ||
+      count >= (isUrgent ? unit / 4 : 2 * unit) ||
       (nowMs - this.#grownMs >= quietMs * (1 + port.config.tabIndex) && (count >= unit || isInherited))
     );
   }
 
-  /** Makes one pack, if one is due. */
-  async step(): Promise<boolean> {
+  /** Makes one pack, if one is due. `isUrgent`: also a small one, and without waiting for a pause. */
+  step(isUrgent = false): Promise<boolean> {
+    const step = (): Promise<boolean> => this.#step(isUrgent);
+    return (this.#running = this.#running.then(step, step));
+  }
+
+  async #step(isUrgent: boolean): Promise<boolean> {
     const context = this.#context;
     const { log, port, unit } = context.state;
     const { crypto } = port.config;
     await log.refresh();
+    if (log.directory.signatureKeys.length > 0) {
+      await context.commit({ droppedPacks: log.directory.signatureKeys });
+      log.directory.signatureKeys = [];
+      this.#packedMs = context.nowMs;
+    }
     this.#loose = this.#loose.filter(logIndex => this.#isLoose(logIndex));
-    if (!this.isDue || context.runtime.state !== 'running') return false;
+    if (!this.#isPackDue(isUrgent) || context.runtime.state !== 'running') return false;
     const logIndexes = log.slice(this.#loose.slice(0, 2 * unit));
     const read = (await log.read(logIndexes)).filter(isSigned);
     const batches = read.slice(0, countFitting(read));
@@ -76,17 +89,12 @@ export class Packer {
       'a pack holds what it replaces',
     );
 
-    const { isCompacted } = context.state;
-    const signatures = {
-      key: signaturesKeyOf(pack.key),
-      bytes: concatBytes(...batches.map(({ signature }) => signature)),
-    };
     await context.commit({
-      packs: isCompacted ? [pack] : [pack, signatures],
+      packs: [pack],
       packed: batches.map(({ replicaId, sequence, id }) => ({ replicaId, sequence, batchId: id })),
       ...this.#thinOutbox(batches),
     });
-    log.directory.add(pack.key, !isCompacted);
+    log.directory.add(pack.key);
     this.#packedMs = context.nowMs;
     return true;
   }

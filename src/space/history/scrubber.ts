@@ -4,7 +4,7 @@ import { clockSentMax } from '../../base/limits.ts';
 import { scrubEveryMs, scrubRestMs } from '../../replica/disk/scrubber.ts';
 import { encodeSyncMessage } from '../../sync/messages.ts';
 import { span } from '../../sync/numbers.ts';
-import { rangesOf, signaturesKeyOf } from '../../sync/packs/key.ts';
+import { rangesOf } from '../../sync/packs/key.ts';
 import type { Context } from './context.ts';
 
 export class Scrubber {
@@ -54,7 +54,7 @@ export class Scrubber {
       const isWhole =
         countLacked(context.state, key) === 0 && logIndexes.every(logIndex => found.has(logIndex));
       if (!isWhole || !log.directory.damaged.has(key)) continue;
-      await context.commit({ droppedPacks: [key, signaturesKeyOf(key)] });
+      await context.commit({ droppedPacks: [key] });
       log.directory.setRepaired(key);
     }
     const from = new Map<ReplicaId, number>();

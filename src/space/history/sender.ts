@@ -86,7 +86,7 @@ export class Sender {
   async #sendPacked({ link, logIndexes }: Answer): Promise<boolean> {
     const { port, log, unit } = this.#context.state;
     const sent = this.#sentOn(link, logIndexes);
-    // A few batches go with their signatures, which saves the peer a second request.
+    // A stored pack may hold far more than a few batches that were asked for.
     const packedMin = unit / 4;
     const { hasForkAside } = port;
     const loose: number[] = [];

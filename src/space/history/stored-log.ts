@@ -8,9 +8,9 @@ import { decodeStored } from '../../replica/disk/stored-batches.ts';
 import type { PackDirectory } from '../../replica/history/pack-directory.ts';
 import type { HistoryPort } from '../../replica/history/history-port.ts';
 import type { BatchKey, PackReader, Store } from '../../storage/store.ts';
-import { fillSignature, isSigned, signatureBytes, type Batch } from '../../sync/batch.ts';
+import type { Batch } from '../../sync/batch.ts';
 import { span } from '../../sync/numbers.ts';
-import { signaturesKeyOf, type Range } from '../../sync/packs/key.ts';
+import type { Range } from '../../sync/packs/key.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 
@@ -20,30 +20,18 @@ export const firstId = '0'.repeat(64) as BatchId;
 /** Bounds the memory of one read if the batches are pastes or pictures. */
 const sliceBytesMax = 4 * 1024 * 1024;
 
-export const signatureAt = (signatures: Uint8Array, at: number): Uint8Array =>
-  signatures.subarray(at * signatureBytes, (at + 1) * signatureBytes);
-
-/**
- * With the signatures that the pack omits, if the disk has them. Empty if it is damaged, which is reported to
- * `directory`.
- */
+/** Empty if it is damaged, which is reported to `directory`. */
 export async function readPack(
   crypto: Crypto,
   disk: PackReader,
   directory: PackDirectory,
   key: string,
 ): Promise<Batch[]> {
-  const [bytes, signatures] = await disk.readPacks([key, signaturesKeyOf(key)]);
+  const [bytes] = await disk.readPacks([key]);
   const batches = bytes && decodePack(crypto, bytes);
-  if (batches?.ok !== true) {
-    directory.setDamaged(key);
-    return [];
-  }
-  if (signatures?.length !== batches.value.length * signatureBytes) directory.setSigned(key, false);
-  else
-    for (const [at, batch] of batches.value.entries())
-      fillSignature(batch.bytes, signatureAt(signatures, at));
-  return batches.value;
+  if (batches?.ok === true) return batches.value;
+  directory.setDamaged(key);
+  return [];
 }
 
 /** Every method rejects if the disk does not answer. */
@@ -72,10 +60,6 @@ export class StoredLog {
   async unpack(key: string): Promise<Batch[]> {
     const batches =
       this.#cache.get(key) ?? (await readPack(this.#port.config.crypto, this.disk, this.directory, key));
-    // A checkpoint does not record that a batch has come to count since the pack's signatures were stored.
-    const lacksSignature = (batch: Batch): boolean => !isSigned(batch) && this.#port.log.has(batch.id, batch);
-    if (!this.directory.unsigned.has(key) && batches.some(lacksSignature))
-      this.directory.setSigned(key, false);
     if (batches.length > 0) this.#cache.set(key, batches);
     for (const oldest of this.#cache.keys()) if (this.#cache.size > 3) this.#cache.delete(oldest);
     return batches;
@@ -127,24 +111,6 @@ export class StoredLog {
     }
     if (this.lost.size > 0) for (const logIndex of found.keys()) this.lost.delete(logIndex);
     return found;
-  }
-
-  /** Copies signatures into these batches from single records and other packs that hold them too. */
-  async fillSignatures(batches: readonly Batch[]): Promise<void> {
-    const unsigned = new Map<number, Batch>();
-    const signed = new Map<number, Batch>();
-    this.#note(
-      batches.filter(batch => !isSigned(batch)),
-      unsigned,
-    );
-    await this.#readRecords([...unsigned.keys()], signed);
-    await this.refresh();
-    for (const key of new Set([...unsigned.values()].flatMap(batch => this.directory.keysAt(batch))))
-      this.#note((await this.unpack(key)).filter(isSigned), signed);
-    for (const [logIndex, { bytes }] of unsigned) {
-      const copy = signed.get(logIndex);
-      if (copy !== undefined) fillSignature(bytes, copy.signature);
-    }
   }
 
   async #readPacks(logIndexes: readonly number[], found: Map<number, Batch>): Promise<void> {

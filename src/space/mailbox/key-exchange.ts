@@ -11,7 +11,6 @@ import { Exchange } from '../../services/mailbox/exchange.ts';
 import { fileMailboxKeysOf, mailboxKeysOf, type MailboxKeys } from '../../services/mailbox/keys.ts';
 import type { Request } from '../../services/mailbox/messages.ts';
 import type { MailboxFailure, MailboxPorts, Steps } from '../../services/mailbox/ports.ts';
-import type { SignatureSource } from '../../replica/history/history.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { until, within } from '../until.ts';
 import type { MailboxContext } from './context.ts';
@@ -43,7 +42,6 @@ interface Opened {
   readonly notes: MailboxNotes;
   readonly keepers: Keepers;
   readonly ports: MailboxPorts;
-  readonly signatures: SignatureSource;
 }
 
 export class KeyExchange {
@@ -196,7 +194,7 @@ export class KeyExchange {
   }
 
   /** From the server that the space names. A device that has no such entry, or knows another address, tries all. */
-  async #fetch({ exchange, signatures }: Opened): Promise<MailboxFailure | undefined> {
+  async #fetch({ exchange }: Opened): Promise<MailboxFailure | undefined> {
     const { connection, options, replica, setting } = this.#context;
     const { entry } = setting;
     const servers = typeof entry === 'string' && options.servers.includes(entry) ? [entry] : options.servers;
@@ -213,7 +211,7 @@ export class KeyExchange {
     if (this.isFetched) this.#context.runtime.locks.check.passed();
     // MAIL27: the host is back after a failure, or has lost changes that it had.
     if (this.isFetched && (this.failure === 'unreachable' || exchange.covered < coveredBefore)) this.doubt();
-    if (replica.history !== undefined && exchange.covered > 0) replica.history.signatureSource = signatures;
+    if (replica.history !== undefined && exchange.covered > 0) replica.history.hasMailbox = true;
     return failure;
   }
 
@@ -346,11 +344,7 @@ export class KeyExchange {
         earlier: () => handover.earlierKeys,
       },
     );
-    const signatures: SignatureSource = async batches =>
-      replica.isOnline && !jobs.signal.aborted
-        ? this.#run(exchange.archive.signaturesOf(batches))
-        : undefined;
-    this.opened = { exchange, readers, handover, files, notes, keepers, ports, signatures };
+    this.opened = { exchange, readers, handover, files, notes, keepers, ports };
     setting.offNotices = () => exchange.offNotices;
     return this.opened;
   }

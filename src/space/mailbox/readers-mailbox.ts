@@ -32,8 +32,6 @@ export class ReadersMailbox {
           hasLost: (from, to) => long.hasLost(from, to),
           unit: long.unit,
           unverified: long.unverified,
-          isCompacted: long.isCompacted,
-          summary: long.summary,
           // A checkpoint holds what is in the trash.
           share: () => [],
           itemsOf: (batches, packs) => long.itemsOf(batches, packs, true),

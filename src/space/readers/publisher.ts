@@ -172,7 +172,7 @@ export class Publisher {
       const deviceKey = replica.keyOf(log.authorOf(name)) as Uint8Array;
       return { name, count, ...tail, deviceKey, isHead: log.frontier.has(tail.id) };
     });
-    return { logs, forked: [...log.forked.keys()], isCompacted: replica.history?.isCompacted === true };
+    return { logs, forked: [...log.forked.keys()] };
   }
 
   /** Who may write, and what they are called. */

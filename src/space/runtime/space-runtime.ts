@@ -138,7 +138,7 @@ export class SpaceRuntime {
     this.driver.subscribe(() => this.#runHistory());
   }
 
-  /** Packs, checkpoints and compaction, for the current replica. Rejects if their code does not load. */
+  /** Packs and checkpoints, for the current replica. Rejects if their code does not load. */
   async history(): Promise<ReturnType<HistoryEngine['attach']>> {
     this.#history ??= await this.platform.disk.loadHistory();
     if (!(await until(this.driver, () => this.#mayBeginHistory)))

@@ -26,8 +26,6 @@ export interface FloorFields {
   readonly logs: readonly FloorLog[];
   /** The authors whose logs have forked. Readers get none of their batches. */
   readonly forked: readonly ReplicaId[];
-  /** The record that says so may lie below the floor (PACK9). */
-  readonly isCompacted: boolean;
 }
 
 export class Floor {
@@ -61,8 +59,8 @@ export class Floor {
 export const floorHashOf = (crypto: Crypto, bytes: Uint8Array): DocumentId =>
   toHex(crypto.hashParts('peerloom/floor', [bytes]).subarray(0, idBytes)) as DocumentId;
 
-export function encodeFloor({ logs, forked, isCompacted }: FloorFields): Uint8Array {
-  const writer = new Writer().byte(Number(isCompacted)).varUint(logs.length);
+export function encodeFloor({ logs, forked }: FloorFields): Uint8Array {
+  const writer = new Writer().byte(1).varUint(logs.length);
   for (const { name, count, id, nextCounter, deviceKey, isHead } of logs)
     writer.id(name).varUint(count).id(id).varUint(nextCounter).bytes(deviceKey).byte(Number(isHead));
   writer.varUint(forked.length);
@@ -72,7 +70,8 @@ export function encodeFloor({ logs, forked, isCompacted }: FloorFields): Uint8Ar
 
 function decodeFloor(bytes: Uint8Array): FloorFields | undefined {
   const read = decode(bytes, reader => {
-    const isCompacted = reader.varUint(1) === 1;
+    // Once said whether the space was compacted.
+    reader.varUint(1);
     const logs = readSome(reader, clockEntriesMax, () => ({
       name: reader.id(idBytes) as ReplicaId,
       count: reader.varUint(counterMax) || reader.fail('an empty log'),
@@ -83,7 +82,7 @@ function decodeFloor(bytes: Uint8Array): FloorFields | undefined {
     }));
     if (new Set(logs.map(({ name }) => name)).size < logs.length) reader.fail('repeated logs');
     const forked = readSome(reader, clockEntriesMax, () => reader.id(idBytes) as ReplicaId);
-    return { isCompacted, logs, forked };
+    return { logs, forked };
   });
   return read.ok ? read.value : undefined;
 }

@@ -22,8 +22,9 @@ export function packKeyOf(hash: Uint8Array, ranges: readonly Range[]): string {
   return toHex(writer.finish());
 }
 
-/** The key of the record with all signatures of that pack. */
-export const signaturesKeyOf = (packKey: string): string => `01${packKey.slice(2, 2 + 2 * hashBytes)}`;
+/** Names a pack in a checkpoint. Versions up to 2.0 stored the pack's inner signatures under it. */
+export const shortKeyOf = (packKey: string): string => `01${packKey.slice(2, 2 + 2 * hashBytes)}`;
+export const isShortKey = (key: string): boolean => key.startsWith('01');
 
 /** Empty unless it is the key of a pack. */
 export function rangesOf(key: string): readonly Range[] {

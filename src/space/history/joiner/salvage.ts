@@ -38,7 +38,7 @@ export async function salvage(context: Context, note: UnverifiedNote): Promise<v
   const hasAll = (): boolean => isClosed() || replica.lacks(note.clock) + replica.undeliveredCount === 0;
   const isCaughtUp = (): boolean => {
     const links = state.port.links();
-    const hasSource = links.length > 0 || state.signatureSource !== undefined;
+    const hasSource = links.length > 0 || state.hasMailbox;
     return (
       hasSource &&
       replica.delivered.length >= state.unit &&

@@ -215,7 +215,7 @@ export class UnverifiedHistory {
     };
     if ((await Promise.all(proofs.map(holds))).includes(false)) return false;
     await context.commit({ packs: [{ key, bytes: bytes.slice() }], durability: 'relaxed' });
-    directory.add(key, false);
+    directory.add(key);
     // The verifier replays this pack while the next is being checked and stored.
     await this.#advancing;
     void context.jobs.attempt('verifying', () => this.advance(context));

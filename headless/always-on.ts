@@ -55,7 +55,7 @@ export class AlwaysOn {
       await openFolder(options, {
         profile: { name: cleanName(name), colour },
         // Nobody waits for a caret here, and what it serves must be the log from the first moment.
-        replica: { documents: documentEngine, role: 'always-on', snapshots: false },
+        replica: { documents: documentEngine, role: 'always-on' },
         reopensInPlace: () => !offline,
       }),
     );

@@ -21,7 +21,6 @@ import type { TransportEvent } from '../src/net/transport.ts';
 import { PeerNetwork } from '../src/replica/peers/peer-network.ts';
 import { documentEngine } from '../src/replica/documents/document-engine.ts';
 import { openReplica } from '../src/replica/open-replica.ts';
-import { resumeReplica } from '../src/replica/resume-replica.ts';
 import type { Replica } from '../src/replica/replica.ts';
 import { MemoryStore } from '../src/storage/memory-store.ts';
 import type { PackReader, Store } from '../src/storage/store.ts';
@@ -129,15 +128,13 @@ async function main(): Promise<void> {
   const random = new SeededRandom(seed);
   const device = await openDevice(folder, reach);
   const level = await LevelStore.open(join(folder, 'space'), reach);
-  const resumed = resumeReplica({ ...shared, random, session, device }, await level.resume());
   const stored = await level.load();
-  const replica = resumed ?? openReplica({ ...shared, random, session, device }, stored);
+  const replica = openReplica({ ...shared, random, session, device }, stored);
   report({
     loaded: Object.fromEntries(replica.clock),
     ids: stored.batches.map(({ batchId }) => batchId),
     damaged: stored.damaged.length,
     incarnation: replica.incarnation,
-    resumed: resumed !== undefined,
     refusals: Object.fromEntries(replica.refusals.entries()),
   });
   const wire = new Wire(bytes => {
@@ -168,9 +165,6 @@ async function main(): Promise<void> {
     }
   }
   for (let tries = 0; tries < 500 && !settled(replica, far.replica); tries++) await wait(20);
-  // Nobody types for a while: a snapshot is made, if enough has come since the last.
-  skippedMs = 3000;
-  for (let tries = 0; tries < 20; tries++) await wait(20);
   if (!settled(replica, far.replica))
     throw new Error('they did not become equal, or it did not keep what it has');
   if (replica.text(page).toString() !== far.replica.text(page).toString())

@@ -23,8 +23,9 @@ export function pointsOf(source = readFileSync(join(ROOT, 'src/storage/failpoint
 /** Where something is written, or a file made. */
 const FULL =
   /^(device\.(written|synced|renamed)|store\.opening|commit\.(strict|relaxed|snapshot|pack|compact)(-done)?|commit\.reopen)/;
-/** Packing, and dropping the inner signatures of an earlier version, take a whole runtime. */
-const subjectOf = point => (/^commit\.(pack|compact)/.test(point) ? 'packing-subject' : 'crash-subject');
+/** Checkpoints, packing, and dropping the inner signatures of an earlier version, take a whole runtime. */
+const subjectOf = point =>
+  /^commit\.(pack|compact|snapshot)/.test(point) ? 'packing-subject' : 'crash-subject';
 /** A folder is used this often, so that what is loaded is more than one run's. */
 const RUNS_A_FOLDER = 20;
 

@@ -13,7 +13,6 @@ import { day } from './day.ts';
 import { documents } from './documents.ts';
 import { intake, intakeMeasures } from './intake.ts';
 import { logs } from './logs.ts';
-import { opening } from './opening.ts';
 import { sheets } from './sheets.ts';
 import { store, storeMeasures } from './store.ts';
 import { errorMessage } from '../../src/base/errors.ts';
@@ -23,7 +22,7 @@ const { values } = parseArgs({
   options: {
     json: { type: 'boolean', default: false },
     small: { type: 'boolean', default: false },
-    only: { type: 'string', default: 'logs,opening,store,cluster,bookings,documents,sheets,intake,day' },
+    only: { type: 'string', default: 'logs,store,cluster,bookings,documents,sheets,intake,day' },
   },
 });
 
@@ -41,15 +40,6 @@ const hours = values.small ? 2 : 8;
 
 const parts: Readonly<Record<string, () => Promise<Row[]> | Row[]>> = {
   logs: () => logs(sized(100, 1000, 10_000), runs),
-  opening: () =>
-    opening(
-      [
-        { edits: 1022, length: 1 },
-        { edits: 40, length: 100_000 / share },
-        { edits: 100_000 / share, length: 1 },
-      ],
-      runs,
-    ),
   store: () => store({ keys: sized(5000, 50_000), sagas: sized(200, 2000) }),
   cluster: () => cluster(sized(1000, 10_000)),
   bookings: () => bookings(sized(20, 200), sized(100, 1000)),
@@ -70,8 +60,7 @@ async function main(): Promise<void> {
   if (unknown.length > 0)
     throw new Error(`There is no part ${unknown.join(', ')}; there are ${Object.keys(parts).join(', ')}.`);
   warnWhenBusy();
-  if (asked.some(name => !['opening', 'store', 'cluster', 'bookings', 'day'].includes(name)))
-    await buildApp();
+  if (asked.some(name => !['store', 'cluster', 'bookings', 'day'].includes(name))) await buildApp();
   const rows: Row[] = [];
   for (const name of asked) rows.push(...((await parts[name]?.()) ?? []));
   conclude({ suite: 'growth', rows, targets: targetsOf(rows) }, values.json);

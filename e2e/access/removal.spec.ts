@@ -226,17 +226,17 @@ test(
         configurable: true,
         set(value: typeof globalThis.peerloom) {
           Object.defineProperty(globalThis, 'peerloom', { value });
-          globalThis.openedAs = value?.session.status().verification.type;
+          globalThis.openedAs = (value?.session.replica.delivered.heldFrom ?? 0) > 0 ? 'checkpoint' : 'log';
         },
       });
     });
-    // A snapshot is made in a quiet moment, so there is one between two tries.
+    // A checkpoint is made in a quiet moment, so there is one between two tries.
     const reloaded = async () => {
       await ana.page.reload();
       await ana.ready();
       return ana.page.evaluate(() => globalThis.openedAs);
     };
-    await expect.poll(reloaded, { intervals: [4000] }).toMatch(/reading|replaying/);
+    await expect.poll(reloaded, { intervals: [4000] }).toBe('checkpoint');
     await expect.poll(async () => (await ana.status()).verification.type).toBe('verified');
     expect([await ana.text(), await ana.refused('replica')]).toEqual([text, 0]);
   },

@@ -147,11 +147,11 @@ for (const [name, subjectIn] of Object.entries(subjects))
       const reopened = await sam.evaluate(
         ({ runtime: { replica } }, page) => ({
           rows: replica.document(page).keys().length,
-          isFromSnapshot: replica.inspect(({ loader }) => loader.snapshotProof !== undefined),
+          isFromCheckpoint: replica.batchLog.delivered.heldFrom > 0,
         }),
         page,
       );
-      expect(reopened).toEqual({ rows: 3000, isFromSnapshot: name !== 'the always-on copy' });
+      expect(reopened).toEqual({ rows: 3000, isFromCheckpoint: true });
     });
 
     test('a client records the bookings that it decides @slow', async ({ browser, context }) => {

@@ -60,9 +60,9 @@ export const lockPlants = [
   plant(
     'lock3-old-snapshot',
     2110,
-    'a snapshot from before the lock is opened',
-    'src/replica/resume-replica.ts',
-    ['if (String(keyHash) !== String(gate?.keyHash)) return undefined;', ''],
+    'a checkpoint from before the lock is opened, whatever it holds',
+    'src/replica/history/history-port.ts',
+    ['if (config.gate === undefined || !restored.frontier.every(counts)) return false;', ''],
   ),
   plant(
     'lock4-cut-by-number',
@@ -155,16 +155,6 @@ export const lockPlants = [
     spaceLocks,
     ["await until(driver, () => replica.status().keeping.type === 'kept');", ''],
     ['driver.isAtRest && (request', '(request', runtime],
-  ),
-  plant(
-    'lock13-snapshot-version',
-    2008,
-    'a space without a lock keeps snapshots of version 2',
-    'src/replica/disk/snapshot.ts',
-    [
-      'const writer = keyHash\n    ? new Writer().byte(versions.locked).bytes(keyHash)',
-      'const writer = true\n    ? new Writer().byte(versions.locked).bytes(keyHash ?? new Uint8Array(16))',
-    ],
   ),
   plant('lock15-offers-followed', 1062, 'a first lock by anybody is followed unasked', succession, [
     'else if (!isTrusted) found',

@@ -238,27 +238,13 @@ export const plants = [
     ],
   ),
   plant(
-    'snapshot-ahead-of-its-log',
-    'storage',
-    'a snapshot is kept before what it holds is on the disk',
-    'src/replica/disk/write-queue.ts',
-    ["own.length > 0 || snapshot ? 'strict'", "own.length > 0 ? 'strict'"],
-  ),
-  plant(
-    'snapshot-without-what-came-since',
-    'storage',
-    'what was kept after the snapshot is counted and not shown',
-    'src/replica/resume-replica.ts',
-    ['for (const batch of resumed.since) ', 'for (const batch of resumed.since.slice(1)) '],
-  ),
-  plant(
     'copies-of-own-words-alone',
     'sync',
     'a device that has all that was written here counts as a copy, whatever it lacks of others',
     'src/replica/status-facts.ts',
     [
-      'beyond: clock => loader.ends.countBeyond(clock),',
-      'beyond: clock => Math.max(0, (loader.ends.clock.get(config.replicaId) ?? 0) - (clock.get(config.replicaId) ?? 0)),',
+      'beyond: clock => log.countBeyond(clock),',
+      'beyond: clock => Math.max(0, (log.clock.get(config.replicaId) ?? 0) - (clock.get(config.replicaId) ?? 0)),',
     ],
   ),
   plant(

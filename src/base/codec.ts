@@ -97,6 +97,11 @@ export class Reader {
     this.#at = at + length;
     return this.#bytes.subarray(at, at + length);
   }
+  /** @internal */
+  skip(length: number): void {
+    if (length > this.left) this.fail('short');
+    this.#at += length;
+  }
   /** `length` bytes of UTF-8; ill-formed text is refused. */
   text(length: number): string {
     if (length > this.left) this.fail('short');

@@ -24,8 +24,6 @@ export interface ReplicaConfig {
   /** Editor, unless given. */
   readonly role?: Role;
   readonly documents: DocumentEngine;
-  /** Whether the disk stores snapshots to open from; by default it does. */
-  readonly snapshots?: boolean;
   /**
    * The last session was not closed in order, so the disk may have lost the end of our log: see
    * `recovery.ts`.

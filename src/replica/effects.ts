@@ -34,7 +34,7 @@ export type Input =
    * `nextDueMs` asks for it.
    */
   | { readonly type: 'tick' }
-  /** Nothing more is written or received, so a snapshot need not wait for a pause. */
+  /** Nothing more is written or received, so a checkpoint need not wait for a pause. */
   | { readonly type: 'closing' }
   /** A job has used the `HistoryPort`. The step returns the effects of that. */
   | { readonly type: 'history-progressed' }
@@ -49,7 +49,6 @@ export type Input =
       readonly signature: Uint8Array | undefined;
     }
   | { readonly type: 'scrubbed'; readonly token: Token; readonly step: ScrubStep }
-  | { readonly type: 'idle'; readonly token: Token }
   | { readonly type: 'rows-kept'; readonly token: Token; readonly result: CommitResult }
   /** Undefined if the signature could not be made. */
   | { readonly type: 'signed'; readonly token: Token; readonly signature: Uint8Array | undefined }
@@ -106,10 +105,8 @@ export type Effect =
       readonly after: BatchKey | undefined;
       readonly recordsMax: number;
     }
-  /** There are a few milliseconds of work left for an idle moment. The answer is `idle`. */
-  | { readonly type: 'rest'; readonly token: Token }
   /**
-   * The log contradicts the snapshot that was shown. The snapshot is gone from the disk, and everything typed
+   * The documents need a replay. The checkpoint is gone from the disk, and everything typed
    * here is on it: once reopened, this replica shows the log's state.
    */
   | { readonly type: 'snapshot-refuted' }

@@ -8,27 +8,21 @@ import type { Wiring } from './wiring.ts';
 import type { ReplicaView } from './replica-view.ts';
 
 export function handleInput(wiring: Wiring, view: ReplicaView, input: Input): void {
-  const { output, peerNetwork, ownLog, commits, loader, connection } = wiring;
+  const { output, peerNetwork, ownLog, commits, connection } = wiring;
   switch (input.type) {
     case 'tick':
       tick(wiring, view);
       break;
     case 'closing':
-      if (wiring.history !== undefined) wiring.history.tick(true);
-      else if (!loader.isReading && !loader.isRefuted && !wiring.delivery.isOutdated)
-        commits.snapshot(wiring.delivery.documents, true);
+      wiring.history?.tick(true);
       break;
     case 'history-progressed':
       output.emit({ type: 'status-changed' });
-      break;
-    case 'idle':
-      loader.snapshotProof?.idle(input.token);
       break;
     case 'rows-kept':
       view.group?.rowsStored(input.token, input.result);
       break;
     case 'scrubbed':
-      if (loader.snapshotProof?.answered(input.token, input.step) === true) break;
       if (wiring.history === undefined)
         commits.scrubber.answered(input.token, input.step, wiring.config.clock.monotonicMs());
       output.emit({ type: 'status-changed' });
@@ -100,15 +94,13 @@ export function handleInput(wiring: Wiring, view: ReplicaView, input: Input): vo
 }
 
 function tick(wiring: Wiring, view: ReplicaView): void {
-  const { peerNetwork, ownLog, delivery, commits, loader } = wiring;
+  const { peerNetwork, ownLog, delivery, commits } = wiring;
   wiring.freshBatches.tick(wiring.config.clock.monotonicMs());
   peerNetwork?.exchange.tick();
-  loader.snapshotProof?.begin();
   peerNetwork?.members.tick();
   if (view.isBatching) ownLog.appendPending();
   if (wiring.history !== undefined) wiring.history.tick();
-  else if (!loader.isReading) commits.scrub();
-  if (wiring.history === undefined && view.verification.type === 'verified' && !delivery.isOutdated)
-    commits.snapshot(delivery.documents);
+  else commits.scrub();
   view.group?.tick();
+  if (delivery.needsReplay) wiring.askToReopen();
 }

@@ -54,7 +54,6 @@ export class End {
         clock,
         random: new SeededRandom(`end ${String(number)}`),
         session: String(number).repeat(32),
-        snapshots: false,
       },
       { batches: [], heads: [], outbox: [], agreement: [], snapshot: undefined, damaged: [] },
     );
@@ -83,7 +82,6 @@ export class End {
       },
       // There is no disk to read: a question to it waits for ever, as if the disk hung.
       scrub: () => undefined,
-      idle: soon,
       send: (link, lane, bytes) => {
         line.carry(this, lane, bytes.slice(), link);
       },

@@ -302,7 +302,6 @@ export class Lone {
         this.told.push(effect);
         break;
 
-      case 'rest':
       case 'lock-came':
       case 'access-changed':
       case 'beginning-came':

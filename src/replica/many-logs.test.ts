@@ -43,11 +43,10 @@ describe('[SYNC110] with more logs than one batch can name', () => {
     expect([scene.textOf(0), scene.textOf(guest.index)]).toEqual(['here', 'here']);
   });
 
-  test('a replica opens from a snapshot, and continues from there', { tags: 'slow' }, () => {
+  test('a replica reopens, and continues its log', { tags: 'slow' }, () => {
     const scene = settled(1);
     scene.type(0, 'here');
     scene.run(5000);
-    expect(scene.peer(0).disk.resume().snapshot).toBeDefined();
     scene.close(0);
     scene.open(0);
     scene.type(0, ' and there');

@@ -91,8 +91,6 @@ export interface ReplicaPorts {
   storeRows(transaction: StoreTransaction, answer: (result: CommitResult) => void): void;
   /** Like the store's `scrub`. */
   scrub(after: BatchKey | undefined, recordsMax: number, answer: (step: ScrubStep) => void): void;
-  /** Answers when there is time for a few milliseconds of work. */
-  idle(answer: () => void): void;
   /** A full queue or a closed link loses the message; clocks find what was lost. */
   send(linkId: LinkId, lane: Lane, bytes: Uint8Array): void;
   drop(linkId: LinkId, reason: string): void;
@@ -277,11 +275,6 @@ export class ReplicaDriver {
       case 'scrub':
         this.#ports.scrub(effect.after, effect.recordsMax, step => {
           this.#answer(asker, { type: 'scrubbed', token: effect.token, step });
-        });
-        break;
-      case 'rest':
-        this.#ports.idle(() => {
-          this.#answer(asker, { type: 'idle', token: effect.token });
         });
         break;
       case 'keep-rows':

@@ -16,7 +16,7 @@ import { fingerprintOf } from './log/fingerprint.ts';
 import type { OwnLogState } from './log/own-log.ts';
 import type { PresenceState } from './peers/presence.ts';
 import type { Link } from './peers/peers.ts';
-import type { Verification } from './disk/snapshot-proof.ts';
+import type { Verification } from './history/history.ts';
 import type { History } from './history/history.ts';
 import type { InboxUsage } from './log/inbox.ts';
 import type { Gate } from './access/gate.ts';
@@ -98,7 +98,6 @@ export class ReplicaView {
    * limit. True while that is being read; `status-changed` follows. Older history is streamed by a `LogReader`.
    */
   readFurther(): boolean {
-    if (this.verification.type === 'reading') return true;
     return this.#wiring.history?.readFurther() === true;
   }
   /** The clock name of a delivered batch's log. After a fork, that is not its author. */
@@ -162,15 +161,10 @@ export class ReplicaView {
     return this.#wiring.raftGroup;
   }
   get clock(): ReadonlyMap<ReplicaId, number> {
-    return this.#wiring.loader.ends.clock;
+    return this.#wiring.log.clock;
   }
-  /**
-   * How far what a snapshot shows has been compared with the log. While it is `reading`,
-   * `delivered` is not complete.
-   */
   get verification(): Verification {
-    const { history, loader } = this.#wiring;
-    return history?.unverified?.verification ?? loader.snapshotProof?.verification ?? { type: 'verified' };
+    return this.#wiring.history?.unverified?.verification ?? { type: 'verified' };
   }
 
   /** How many batches `clock` has that we lack. */
@@ -179,7 +173,7 @@ export class ReplicaView {
   }
   /** Whether this batch is part of the documents here. */
   has(id: BatchId, batch?: Numbered): boolean {
-    return this.#wiring.loader.ends.has(id, batch);
+    return this.#wiring.log.has(id, batch);
   }
   /** For reading only, like the next four. */
   get batchLog(): Wiring['log'] {
@@ -258,7 +252,7 @@ export class ReplicaView {
 
   /** Equal on two replicas if and only if both have the same changes. */
   fingerprint(): Uint8Array {
-    return fingerprintOf(this.#wiring.config.crypto, this.#wiring.loader.ends);
+    return fingerprintOf(this.#wiring.config.crypto, this.#wiring.log);
   }
   /** How many devices have acknowledged a batch since we opened; undefined if it is not in the log. */
   copiesOf(id: BatchId): Copies | undefined {

@@ -8,7 +8,7 @@ export function statusFactsOf(
     readonly isBatching: boolean;
   },
 ): StatusFacts {
-  const { config, commits, devices, freshBatches, loader, peerNetwork, writeQueue } = wiring;
+  const { config, commits, devices, freshBatches, log, peerNetwork, writeQueue } = wiring;
   const { isBatching, online, signaling, forked, verification } = own;
   const refusal = wiring.ownLog.isShutOut && isBatching ? 'crowded' : writeQueue.failure;
   return {
@@ -22,9 +22,9 @@ export function statusFactsOf(
     nowMs: config.clock.monotonicMs(),
     failure: wiring.isDiskCleared ? 'cleared' : refusal,
     unkept: writeQueue.ownUnstored + Number(isBatching),
-    beyond: clock => loader.ends.countBeyond(clock),
+    beyond: clock => log.countBeyond(clock),
     areFresh: (lacks, clock) => freshBatches.areAll(lacks, clock),
-    ahead: clock => loader.ends.countLacked(clock),
+    ahead: clock => log.countLacked(clock),
     durable: writeQueue.durable,
     isHeld: writeQueue.unstoredCount === 0 && !wiring.isDiskCleared,
     settled: devices.settled,

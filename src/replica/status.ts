@@ -14,7 +14,7 @@ import { clockNoteOf, type ClockNote } from './peers/clock-offsets.ts';
 import type { PeerNetwork } from './peers/peer-network.ts';
 import { fullCopiesOf, type DeviceStatus, type FullCopies } from './full-copies.ts';
 import type { Link, PeerRecord } from './peers/peers.ts';
-import type { Verification } from './disk/snapshot-proof.ts';
+import type { Verification } from './history/history.ts';
 import type { Member } from './peers/members.ts';
 
 /** Whether this device's disk has what was typed here. */
@@ -131,7 +131,7 @@ export interface SyncStatus {
    * far.
    */
   readonly lost: number;
-  /** Whether the shown state matches the log. After opening from a snapshot it takes a while to find out. */
+  /** Whether the shown state matches the log. A joiner takes a while to find out. */
   readonly verification: Verification;
 }
 

@@ -47,7 +47,7 @@ interface Connection {
   readonly otherVersions: Map<LinkId, OtherVersion>;
 }
 
-/** Fills a new replica from a snapshot or from packs, in place of `Loader.load`. */
+/** Fills a new replica from a checkpoint or from packs, in place of `Loader.load`. */
 export type Restore = (wiring: Wiring) => void;
 
 export class Wiring {
@@ -85,12 +85,11 @@ export class Wiring {
   #isRaftGroupPaused = false;
   #isOpen = false;
   #askedToReopen = false;
+  #hasDroppedCheckpoint = false;
   /**
    * Links that came up while the log was being read, on which nothing is sent yet, and batches that came in a
    * file.
    */
-  readonly #early = new Map<LinkId, ReplicaId | undefined>();
-  #earlyBatches: Uint8Array[] = [];
 
   constructor(config: ReplicaConfig, stored: StoredSpace, restore: Restore | undefined) {
     const { replicaId, crypto, device, clock, gate } = config;
@@ -142,7 +141,6 @@ export class Wiring {
     this.ownLog = new OwnLog({
       ...shared,
       documents: () => this.delivery.documents,
-      resumed: () => this.loader.resumed,
       certify: batch => this.delivery.certify(batch),
       prepareFork: logIndex => this.history?.prepareFork(logIndex) ?? true,
     });
@@ -151,11 +149,9 @@ export class Wiring {
       ...shared,
       ownLog,
       carets,
-      isReading: () => this.loader.isReading,
       forkPrefix: () => this.history?.forkPrefix,
       certified: author => this.inbox.certified(author),
       forked: () => {
-        this.loader.snapshotProof?.stop();
         if (this.#isOpen) this.commits.snapshots.drop(clock.monotonicMs());
       },
     });
@@ -174,7 +170,7 @@ export class Wiring {
     this.admission.startAtFloor();
     if (restore === undefined) this.loader.load(stored);
     else restore(this);
-    const isKnown = (this.loader.ends.clock.get(replicaId) ?? 0) > 0 && devices.known > 1;
+    const isKnown = (log.clock.get(replicaId) ?? 0) > 0 && devices.known > 1;
     if (config.uncleanStop === true && isKnown && !log.forked.has(replicaId)) ownLog.recovery.ask();
   }
 
@@ -254,7 +250,6 @@ export class Wiring {
   open(profile: Profile): void {
     this.#isOpen = true;
     this.carets.setProfile(profile);
-    this.loader.snapshotProof?.begin();
     this.#announcePresence();
     this.admission.notify();
     this.ownLog.records.push(...(this.config.gate?.due() ?? []));
@@ -274,27 +269,16 @@ export class Wiring {
   // ── What comes from outside ───────────────────────────────────────────────────────────────────────────────
 
   linkUp(linkId: LinkId, replicaId: ReplicaId | undefined): void {
-    if (this.loader.isReading) this.#early.set(linkId, replicaId);
-    else this.#peerNetwork?.exchange.linkTable.up(linkId, replicaId);
+    this.#peerNetwork?.exchange.linkTable.up(linkId, replicaId);
   }
   linkDown(linkId: LinkId, reason: string): void {
-    if (!this.#early.delete(linkId)) this.#peerNetwork?.exchange.linkTable.down(linkId, reason);
+    this.#peerNetwork?.exchange.linkTable.down(linkId, reason);
   }
   ingest(batches: readonly Uint8Array[]): void {
-    if (this.loader.isReading) this.#earlyBatches.push(...batches);
-    else this.inbox.receive(batches, this.config.replicaId);
+    this.inbox.receive(batches, this.config.replicaId);
   }
   ingestRecords(batches: readonly Uint8Array[]): void {
-    if (this.config.gate?.receive(batches) === true && !this.loader.isReading) this.admission.release();
-  }
-  /** The log behind a snapshot has been read, so what waited for it continues. */
-  logRead(): void {
-    this.admission.release();
-    for (const [linkId, replicaId] of this.#early)
-      this.#peerNetwork?.exchange.linkTable.up(linkId, replicaId);
-    this.#early.clear();
-    this.inbox.receive(this.#earlyBatches, this.config.replicaId);
-    this.#earlyBatches = [];
+    if (this.config.gate?.receive(batches) === true) this.admission.release();
   }
 
   verified(token: Token, holds: boolean): void {
@@ -321,14 +305,19 @@ export class Wiring {
   }
 
   /**
-   * Asks to be reopened if the log contradicts the shown snapshot, or our log is also written elsewhere. It
+   * Asks to be reopened if the documents need a replay, or our log is also written elsewhere. It
    * waits until the disk has the proof and everything typed here. The new replica shows the log's state, or
    * has an id of its own.
    */
   askToReopen(): void {
-    const { loader, delivery, writeQueue, ownLog } = this;
+    const { delivery, writeQueue, ownLog } = this;
+    if (delivery.documents.isUnreadable && !this.#hasDroppedCheckpoint) {
+      this.#hasDroppedCheckpoint = true;
+      this.commits.snapshots.drop(this.config.clock.monotonicMs());
+      this.commits.commit();
+    }
     if (this.#askedToReopen || delivery.documents.hasPending || writeQueue.ownUnstored > 0) return;
-    const isRefuted = loader.isRefuted || delivery.needsReplay;
+    const isRefuted = delivery.needsReplay;
     if (isRefuted ? writeQueue.isDroppingSnapshot : !ownLog.isElsewhere) return;
     this.#askedToReopen = true;
     this.output.emit({ type: isRefuted ? 'snapshot-refuted' : 'own-log-elsewhere' });

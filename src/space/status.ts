@@ -79,7 +79,7 @@ export function spaceStatusOf(
   const isLooking = isExpecting || (hasServers && signaling === 'connecting');
   return Object.freeze({
     synced,
-    alone: here === 0 && !isLooking && status.verification.type !== 'reading',
+    alone: here === 0 && !isLooking,
     peers: here,
     kept: keeping.type === 'kept',
     refused: refused === 'disconnected' || refused === 'cleared' ? 'closed' : refused,

@@ -6,6 +6,9 @@ import type { BatchId, ReplicaId } from '../base/ids.ts';
 import type { Batch } from './batch.ts';
 import type { Numbered } from './branches.ts';
 
+/** This many bytes of a batch take about as long to apply as the batch of one keystroke. */
+const keystrokeBytes = 400;
+
 /** What is known of a delivered batch, wherever it is. */
 export interface Delivered {
   readonly replicaId: ReplicaId;
@@ -36,6 +39,8 @@ export interface Deliveries extends Iterable<Batch | undefined> {
 }
 
 export class DeliveryOrder implements Deliveries {
+  /** What applying all that was pushed has cost, in keystrokes. */
+  replayCost = 0;
   #storedIndex: StoredIndex | undefined;
   /** The batches in memory, by log index. */
   readonly #batches = new Map<number, Batch>();
@@ -63,6 +68,7 @@ export class DeliveryOrder implements Deliveries {
   }
 
   push(batch: Batch): void {
+    this.replayCost += Math.ceil(batch.bytes.length / keystrokeBytes);
     this.#logIndexes.set(batch.id, this.#length);
     this.#batches.set(this.#length++, batch);
   }

@@ -94,17 +94,11 @@ export class Packed implements Subtree {
     const hex = toHex(this.#beginnings(keyBytes));
     return Array.from({ length: this.count }, (_, n) => hex.slice(n * keyDigits, (n + 1) * keyDigits));
   }
-  /**
-   * Writes the first `length` bytes of each key into `to` from `at` on, and returns where it ends.
-   */
-  copyBeginnings(length: number, to: Uint8Array, at: number): number {
-    for (let from = 0; from < this.#packed.length; from += entryBytes)
-      for (let n = 0; n < length; n++) to[at++] = this.#packed.charCodeAt(from + n);
-    return at;
-  }
+  /** The first `length` bytes of each key. */
   #beginnings(length: number): Uint8Array {
     const bytes = new Uint8Array(this.count * length);
-    this.copyBeginnings(length, bytes, 0);
+    for (let from = 0, at = 0; from < this.#packed.length; from += entryBytes)
+      for (let n = 0; n < length; n++) bytes[at++] = this.#packed.charCodeAt(from + n);
     return bytes;
   }
   has(key: Key): boolean {
@@ -267,9 +261,6 @@ export class Inner implements Subtree {
       if (key !== undefined) return key;
     }
     return undefined;
-  }
-  copyBeginnings(length: number, to: Uint8Array, at: number): number {
-    return this.#nodes.reduce((end, node) => node?.copyBeginnings(length, to, end) ?? end, at);
   }
 }
 

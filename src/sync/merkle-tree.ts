@@ -62,13 +62,6 @@ export class MerkleTree {
     return this.#root.keys();
   }
 
-  /** The first `length` bytes of each key, ascending, in one piece. */
-  beginnings(length: number): Uint8Array {
-    const bytes = new Uint8Array(this.size * length);
-    this.#root.copyBeginnings(length, bytes, 0);
-    return bytes;
-  }
-
   has(key: Key): boolean {
     return this.#down(key, keyDigits).packed.has(key);
   }

@@ -43,9 +43,6 @@ describe('the tree', () => {
           expect(tree.size).toBe(model.size);
         }
         expect([...tree.keys()]).toEqual([...model].sort());
-        expect(toHex(tree.beginnings(8))).toBe(
-          Array.from([...model].sort(), key => key.slice(0, 16)).join(''),
-        );
       }),
     );
   });

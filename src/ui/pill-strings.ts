@@ -88,17 +88,6 @@ export function pillStrings(
     };
   }
   const { verification } = status;
-  const isUnproven = verification.type === 'reading' || verification.type === 'refuted';
-  if (isUnproven && (pill.type === 'only-here' || pill.type === 'alone')) {
-    return status.keeping.type === 'keeping'
-      ? keepingStrings
-      : {
-          icon: 'keeping',
-          tone: 'calm',
-          word: t('pill.saved', 'Saved'),
-          detail: t('pill.notYetVerified', 'not yet verified'),
-        };
-  }
   if (verification.type === 'promised' && pill.type !== 'not-kept' && pill.type !== 'offline')
     return {
       icon: 'keeping',

@@ -129,7 +129,6 @@ export async function importFile(
   linkKey?: Uint8Array,
   progress?: OnProgress,
 ): Promise<ImportResult> {
-  await until(files().driver, () => files().replica.verification.type !== 'reading');
   const source = sourceOf(file);
   const { accessFiles, backup: bytes } = decodeBackupWithAccess(await readLogPart(source));
   for (const accessFile of accessFiles) {

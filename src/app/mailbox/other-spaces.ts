@@ -13,7 +13,7 @@ import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { claimTabIndex, tabLockOf } from '../../space/runtime/tab-locks.ts';
 import { readSpace } from '../../space/tab/tab-platform.ts';
-import { until, within } from '../../space/until.ts';
+import { within } from '../../space/until.ts';
 import { requestOf } from '../../space/web/mailbox-http.ts';
 import { webSystem } from '../../space/web/system.ts';
 import { ProfileStore, type SpaceRecord } from '../../storage/indexeddb/profile-store.ts';
@@ -129,7 +129,6 @@ async function exchange(runtime: SpaceRuntime): Promise<Seen | undefined> {
   const { driver, locks } = runtime;
   await runtime.start();
   listAnswerable(runtime);
-  await until(driver, () => runtime.replica.verification.type !== 'reading');
   let before = runtime.replica.delivered.length;
   const noteNews = (): void => {
     if (hasOthersEdits(runtime.replica, before)) markNews(runtime.spaceId, true);

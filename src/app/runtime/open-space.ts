@@ -156,7 +156,6 @@ async function openRuntime(gathered: Gathered): Promise<SpaceRuntime> {
   return SpaceRuntime.open(await openTabPlatform(gathered, parts), {
     profile,
     replica: { documents: documentEngine, traced: true },
-    prefersSnapshot: true,
     startsFromCheckpoint: true,
     retriesAccess: true,
     // Otherwise the page reloads: a reader has other screens, and a new name needs a new session.

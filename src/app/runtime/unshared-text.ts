@@ -9,7 +9,6 @@ import type { IdRange } from '../../crdt/text/messages.ts';
 import { shownPositions } from '../../crdt/text/shown-positions.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import { editsIn, type Edit } from '../../replica/documents/edits-in.ts';
-import { until } from '../../space/until.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { readCatalogue } from '../../workspace/model/catalogue.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
@@ -18,7 +17,6 @@ import type { UnsharedText } from '../session/space-session.ts';
 import type { LocalSession } from './local-session.ts';
 
 export async function unsharedText(session: LocalSession): Promise<readonly UnsharedText[]> {
-  await until(session.driver, () => session.replica.verification.type !== 'reading');
   const { replica, keys, catalogue, firstPage } = session;
   const inserted = insertedBy(replica.gate?.ownAside().flatMap(editsIn) ?? []);
   if (inserted.size === 0) return [];

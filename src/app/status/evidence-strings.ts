@@ -1,6 +1,6 @@
 /** UI strings for the details ("evidence") behind the status pill, one line per fact. Pure. */
 import { assertNever } from '../../base/assert.ts';
-import type { Verification } from '../../replica/disk/snapshot-proof.ts';
+import type { Verification } from '../../replica/history/history.ts';
 import type { SyncStatus } from '../../replica/status.ts';
 import { behindText, copiesText, protectedText } from './copy-strings.ts';
 import type { IconName } from '../../ui/all-icons.ts';
@@ -125,44 +125,14 @@ function verificationEvidence(verification: Verification): Evidence[] {
     tone: 'calm',
     label: t('evidence.verification.label', 'Not yet verified'),
   } as const;
-  if (verification.type === 'promised')
-    return [
-      {
-        ...line,
-        sentence: t(
-          'evidence.verification.youSeeSpace',
-          'You see the space as another device has it. Peerloom has checked {done} of {of, plural, one {{of} change} other {{of} changes}} behind it{isStalled, select, true {, and waits for a device that has the rest} other {}}. Until then, this device doesn’t count as a copy.',
-          { done: verification.done, of: verification.of, isStalled: verification.isStalled },
-        ),
-      },
-    ];
-  if (verification.type === 'refuted')
-    return [
-      {
-        ...line,
-        sentence: t(
-          'evidence.verification.savedPageDoesnt',
-          'The saved page doesn’t match the changes behind it. Peerloom is rebuilding it from those.',
-        ),
-      },
-    ];
-  const { type, done, of } = verification;
-
   return [
     {
       ...line,
-      sentence:
-        type === 'reading'
-          ? t(
-              'evidence.verification.youSeePage',
-              'You see the page as it was saved last. Peerloom has read {done} of {of, plural, one {{of} change} other {{of} changes}} behind it, and connects to others after that.',
-              { done, of },
-            )
-          : t(
-              'evidence.verification.youSeePageAs',
-              'You see the page as it was saved last. Peerloom has checked {done} of {of, plural, one {{of} change} other {{of} changes}} behind it.',
-              { done, of },
-            ),
+      sentence: t(
+        'evidence.verification.youSeeSpace',
+        'You see the space as another device has it. Peerloom has checked {done} of {of, plural, one {{of} change} other {{of} changes}} behind it{isStalled, select, true {, and waits for a device that has the rest} other {}}. Until then, this device doesn’t count as a copy.',
+        { done: verification.done, of: verification.of, isStalled: verification.isStalled },
+      ),
     },
   ];
 }

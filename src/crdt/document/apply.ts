@@ -14,7 +14,7 @@ import { kindMax } from '../map/codec.ts';
 import type { MapOp } from '../map/messages.ts';
 import { pairsOf } from '../text/surrogates.ts';
 import type { ChangeLog } from './change-log.ts';
-import { compareKept, type Container } from './container.ts';
+import { type Container } from './container.ts';
 import type { Document } from './document.ts';
 import { mapCode, type AnyKind, type LeafChange, type LeafOp } from './kinds.ts';
 import type { ContainerId, DocumentBatch, EditEntry, Entry, UnreadEntry } from './messages.ts';
@@ -295,10 +295,7 @@ function keep(
     time,
     entry: { type: 'unread' as const, container: id, counters, bytes },
   };
-  const { unread } = container;
-  let at = unread.length;
-  while (at > 0 && compareKept(unread[at - 1] ?? kept, kept) > 0) at--;
-  unread.splice(at, 0, kept);
+  container.keep(kept);
 }
 
 function applyMapOps(map: Container, ops: readonly MapOp[], note: (container: Container) => void): void {

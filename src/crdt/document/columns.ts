@@ -2,16 +2,32 @@
  * A column of whole numbers, run-length encoded: each value stands once, with the number of its
  * repeats.
  */
-import type { Reader, Writer } from '../../base/codec.ts';
+import { Writer, type Reader } from '../../base/codec.ts';
+
+export class RunsWriter {
+  readonly #writer = new Writer();
+  #value = -1;
+  #run = 0;
+
+  add(value: number): void {
+    if (value !== this.#value) this.#endRun();
+    this.#value = value;
+    this.#run++;
+  }
+  #endRun(): void {
+    if (this.#run > 0) this.#writer.varUint(this.#value).varUint(this.#run);
+    this.#run = 0;
+  }
+  finish(): Uint8Array {
+    this.#endRun();
+    return this.#writer.finish();
+  }
+}
 
 export function writeRuns(writer: Writer, values: readonly number[]): void {
-  for (let at = 0; at < values.length;) {
-    const value = values[at] as number;
-    let end = at + 1;
-    while (end < values.length && values[end] === value) end++;
-    writer.varUint(value).varUint(end - at);
-    at = end;
-  }
+  const runs = new RunsWriter();
+  for (const value of values) runs.add(value);
+  writer.bytes(runs.finish());
 }
 
 /**

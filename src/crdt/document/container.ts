@@ -17,6 +17,7 @@ import { EditOrder } from './edit-order.ts';
 import type { AnyKind } from './kinds.ts';
 import { leafKind } from './kinds.ts';
 import type { ContainerId, UnreadEntry } from './messages.ts';
+import type { StoredRows } from './stored-rows.ts';
 
 /** An entry of a batch that only a newer version can decode, and where it came from. */
 export interface Kept {
@@ -35,8 +36,11 @@ const inVainMax = 64;
 /** @internal Stored. No program's key begins so (src/space/values/slots.ts). */
 export const erasedPrefix = '\0\0#';
 
+type Children = Map<string, Container | Map<number, Container>>;
+
 /** Shared by containers that have no values inside. Never written to. */
-const nobody = new Map<string, Container | Map<number, Container>>();
+const nobody: Children = new Map();
+const noEntries: readonly Kept[] = [];
 
 /** Called for every container that becomes present, or stops being present. */
 export type NotePresence = (container: Container) => void;
@@ -46,29 +50,25 @@ export class Container {
   readonly parent: Container | undefined;
   /** The kind of a value that is not a map. `undefined` for maps and for unknown kinds. */
   readonly kind: AnyKind | undefined;
-  /**
-   * From replica to the counter of its last edit, here or further inside, that no removal has
-   * observed.
-   */
-  readonly live = new Map<ReplicaId, number>();
-  /**
-   * The values inside, by key: mostly one per key. If there are several, they are mapped by kind.
-   */
-  readonly children: Map<string, Container | Map<number, Container>>;
+  /** @internal The saved document from whose `row` the rest is built on first use. */
+  stored: StoredRows | undefined = undefined;
+  /** @internal */
+  row = 0;
+  #live: Map<ReplicaId, number> | undefined = undefined;
+  #children: Children | undefined = undefined;
   /**
    * This and everything inside, by edits. It is built once a removal has looked at many containers
    * that it did not change.
    */
   #order: EditOrder<Container> | undefined = undefined;
   /** Entries that this version cannot read, in the order of `compareKept`. */
-  readonly unread: Kept[] = [];
+  unread = noEntries;
   /**
    * Whether any entry has ever named it or something inside. Reading creates containers too, and
    * those are not saved.
    */
   edited = false;
-  /** @internal For a map in a space: an erasure has replaced one of its keys by a hash. */
-  hasErasedKey = false;
+  #hasErasedKey = false;
   /** @internal For a map: the keys under which anything has changed, at any depth. */
   journal: Journal<string> | undefined = undefined;
   #leaf: unknown = undefined;
@@ -77,16 +77,65 @@ export class Container {
     this.id = id;
     this.parent = parent;
     this.kind = leafKind(id.kind);
-    this.children = this.kind === undefined ? new Map<string, Container | Map<number, Container>>() : nobody;
   }
 
+  /**
+   * From replica to the counter of its last edit, here or further inside, that no removal has
+   * observed.
+   */
+  get live(): Map<ReplicaId, number> {
+    return (this.#live ??= this.stored?.liveOf(this.row) ?? new Map());
+  }
   get present(): boolean {
-    return this.live.size > 0;
+    return this.#live === undefined ? this.stored?.isPresent(this.row) === true : this.#live.size > 0;
+  }
+
+  /** The values inside, by key: mostly one per key. If there are several, they are mapped by kind. */
+  get children(): Children {
+    return this.kind === undefined ? (this.#children ?? this.#buildChildren()) : nobody;
+  }
+  #buildChildren(): Children {
+    const children: Children = new Map();
+    const { stored } = this;
+    stored?.readInside(this.row, (row, key, kind) => this.#add(children, key, kind).restore(stored, row));
+    return (this.#children = children);
+  }
+  /** @internal For a map in a space: an erasure has replaced one of its keys by a hash. */
+  get hasErasedKey(): boolean {
+    return this.children.size > 0 && this.#hasErasedKey;
+  }
+
+  /** @internal For a new container. */
+  restore(stored: StoredRows, row = 0): void {
+    this.stored = stored;
+    this.row = row;
+    this.edited = stored.count > 0;
+  }
+  /** @internal Builds all of this container alone, so that it no longer needs `stored`. */
+  build(): void {
+    this.#live = this.live;
+    this.#children = this.children;
+    this.#leaf = this.loadedLeaf;
+    this.stored = undefined;
+  }
+  /** @internal Nothing of it has been built, so nothing in it has changed. */
+  get isAsStored(): boolean {
+    return this.stored !== undefined && (this.#live ?? this.#children ?? this.#leaf) === undefined;
+  }
+  /** @internal Drops what has been built since it `isAsStored`. None of that may have changed, or be in use. */
+  unbuild(): void {
+    this.#live = this.#children = this.#leaf = this.journal = undefined;
+  }
+
+  keep(kept: Kept): void {
+    const unread = this.unread === noEntries ? [] : (this.unread as Kept[]);
+    unread.splice(unread.findLastIndex(other => compareKept(other, kept) <= 0) + 1, 0, kept);
+    this.unread = unread;
   }
 
   /** The value itself. Only if `kind` is known. */
   leaf(context: Context): unknown {
-    return (this.#leaf ??= this.kind?.create(context));
+    return (this.#leaf ??= this.loadedLeaf ?? this.kind?.create(context));
   }
 
   /** Puts a loaded value in place. */
@@ -96,7 +145,7 @@ export class Container {
 
   /** The value, if anything has made it yet. */
   get loadedLeaf(): unknown {
-    return this.#leaf;
+    return (this.#leaf ??= this.kind && this.stored?.valueOf(this.row, this.kind));
   }
 
   get hasLeaf(): boolean {
@@ -110,14 +159,15 @@ export class Container {
   }
 
   ensureChild(key: string, kind: number): Container {
-    const known = this.child(key, kind);
-    if (known !== undefined) return known;
+    return this.child(key, kind) ?? this.#add(this.children, key, kind);
+  }
+  #add(children: Children, key: string, kind: number): Container {
     const child = new Container({ parent: this.id, key, kind }, this);
-    if (key.startsWith(erasedPrefix)) this.hasErasedKey = true;
-    const named = this.children.get(key);
-    if (named === undefined) this.children.set(key, child);
+    if (key.startsWith(erasedPrefix)) this.#hasErasedKey = true;
+    const named = children.get(key);
+    if (named === undefined) children.set(key, child);
     else if (named instanceof Map) named.set(kind, child);
-    else this.children.set(key, new Map([named, child].map(each => [each.id.kind, each])));
+    else children.set(key, new Map([named, child].map(each => [each.id.kind, each])));
     return child;
   }
 
@@ -202,7 +252,7 @@ export class Container {
   #look(observed: readonly OpId[], note: NotePresence | undefined): number {
     // Nothing inside was edited later than this container, so if this one is not present, nothing
     // inside is.
-    if (this.live.size === 0) return 0;
+    if (!this.present) return 0;
     const { size } = this.live;
     let inVain = 0;
     for (const child of this.#inside()) inVain += child.#look(observed, note);
@@ -260,7 +310,7 @@ export class Container {
 }
 
 /** Causes come first, and every replica puts the same entries in the same order. */
-export function compareKept(a: Kept, b: Kept): number {
+function compareKept(a: Kept, b: Kept): number {
   if (a.time !== b.time) return a.time - b.time;
   if (a.id.replicaId !== b.id.replicaId) return a.id.replicaId < b.id.replicaId ? -1 : 1;
   return a.id.counter - b.id.counter;

@@ -155,6 +155,11 @@ export class Document {
     return this.#version;
   }
 
+  /** @internal */
+  get hasListeners(): boolean {
+    return this.#listeners.size > 0;
+  }
+
   /** Lamport time of each replica's last batch. */
   get times(): ReadonlyMap<ReplicaId, number> {
     return this.#times;

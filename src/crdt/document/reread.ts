@@ -15,10 +15,9 @@ export function reread(container: Container, context: Context): void {
   const { kind, unread } = container;
   if (kind === undefined) return;
   const value = container.leaf(context);
-  const left = unread.filter(({ id, entry }) => {
+  container.unread = unread.filter(({ id, entry }) => {
     const decoded = decodeEntry(entry.container, entry.counters, entry.bytes, id.replicaId, id.counter);
     if (!decoded.ok || decoded.value.type === 'unread') return true;
     return !kind.apply(value, decoded.value.ops as readonly LeafOp[]).ok;
   });
-  unread.splice(0, unread.length, ...left);
 }

@@ -11,7 +11,6 @@ import { fillSignature, signedMessage, type Batch } from '../../sync/batch.ts';
 import type { PeerNetwork } from '../peers/peer-network.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { Devices } from '../peers/devices.ts';
-import type { Documents } from '../documents/documents.ts';
 import type { Input, Push, Signing, Token } from '../effects.ts';
 import type { WriteQueue } from './write-queue.ts';
 import type { Output } from '../output.ts';
@@ -127,12 +126,6 @@ export class Commits {
     const { output } = this.#context;
     const ask = this.scrubber.next(this.#nowMs, output.newToken);
     if (ask !== undefined) output.emit({ type: 'scrub', ...ask, recordsMax: scrubRecords });
-  }
-
-  /** Makes a snapshot, if one is worth it. `documents`: what the log says. */
-  snapshot(documents: Documents, isClosing = false): void {
-    if (this.#context.config.snapshots !== false && !this.#context.config.gate?.isBehind)
-      this.snapshots.tick(documents, this.#nowMs, isClosing);
   }
 }
 

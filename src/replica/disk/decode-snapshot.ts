@@ -1,10 +1,9 @@
 /** Reads what `snapshot.ts` writes. A new space does not load this. */
-import { toHex } from '../../base/bytes.ts';
 import { decode, type Decoded } from '../../base/codec.ts';
 import { batchIdBytes, idBytes, type BatchId, type DocumentId, type ReplicaId } from '../../base/ids.ts';
 import { clockEntriesMax, counterMax } from '../../base/limits.ts';
 import { readHybridTime } from '../../clocks/hybrid-logical-clock.ts';
-import { idPrefixBytes, versions, type LogEnd, type SpaceState } from './snapshot.ts';
+import { versions, type LogEnd, type SpaceState } from './snapshot.ts';
 
 const keyHashBytes = 16;
 const deviceKeyBytes = 32;
@@ -28,7 +27,7 @@ export function decodeSpaceState(bytes: Uint8Array): Decoded<SpaceState> {
     for (let left = reader.varUint(clockEntriesMax); left > 0; left--)
       frontier.push(reader.id(batchIdBytes) as BatchId);
     const stamp = readHybridTime(reader);
-    const ids = reader.bytes(reader.varUint(reader.left) * idPrefixBytes);
+    reader.varUint(0);
     const readSaved = () => {
       const saved = new Map<DocumentId, Uint8Array>();
       for (let left = reader.varUint(reader.left); left > 0; left--) {
@@ -38,20 +37,6 @@ export function decodeSpaceState(bytes: Uint8Array): Decoded<SpaceState> {
       return saved;
     };
     const documents = { texts: readSaved(), documents: readSaved() };
-    return { ...locked, writer, incarnation, logs, frontier, stamp, ids, documents };
+    return { ...locked, writer, incarnation, logs, frontier, stamp, documents };
   });
-}
-
-export function hasPrefixOf(ids: Uint8Array, id: BatchId): boolean {
-  const wanted = id.slice(0, 2 * idPrefixBytes);
-  let low = 0;
-  let high = ids.length / idPrefixBytes;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const found = toHex(ids.subarray(middle * idPrefixBytes, (middle + 1) * idPrefixBytes));
-    if (found === wanted) return true;
-    if (found < wanted) low = middle + 1;
-    else high = middle;
-  }
-  return false;
 }

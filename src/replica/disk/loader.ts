@@ -1,7 +1,4 @@
-/**
- * Loads a replica from its disk. It reads the whole log at once, or it opens a snapshot: then people can
- * write while the log that it summarises is read and verified (`resumed-log.ts`, `snapshot-proof.ts`).
- */
+/** Replays a replica's stored log, or what has come since its checkpoint. */
 import { assert } from '../../base/assert.ts';
 import type { BatchId } from '../../base/ids.ts';
 import type { StoredBatch, StoredSpace } from '../../storage/store.ts';
@@ -14,8 +11,6 @@ import type { Devices } from '../peers/devices.ts';
 import type { WriteQueue } from './write-queue.ts';
 import type { Output } from '../output.ts';
 import type { OwnLog } from '../log/own-log.ts';
-import type { SnapshotProof } from './snapshot-proof.ts';
-import type { ResumedLog } from './resumed-log.ts';
 import { decodeStored } from './stored-batches.ts';
 
 export interface LoaderContext {
@@ -35,28 +30,14 @@ export interface LoaderContext {
 
 export class Loader {
   readonly #context: LoaderContext;
-  /** Stands in for the log while that is being read. */
-  resumed: ResumedLog | undefined;
-  /** Checks the snapshot against the log; undefined if there was no snapshot. */
-  snapshotProof: SnapshotProof | undefined;
   #undelivered: readonly BatchId[] = [];
 
   constructor(context: LoaderContext) {
     this.#context = context;
   }
 
-  get isReading(): boolean {
-    return this.resumed !== undefined;
-  }
-  /** Where each log ends, and what a new batch builds on. The log knows, once it is read. */
-  get ends(): BatchLog | ResumedLog {
-    return this.resumed ?? this.#context.log;
-  }
   get undeliveredCount(): number {
     return this.#undelivered.filter(id => this.#context.log.isWaiting(id)).length;
-  }
-  get isRefuted(): boolean {
-    return this.snapshotProof?.verification.type === 'refuted';
   }
 
   /**

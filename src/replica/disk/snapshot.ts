@@ -1,11 +1,6 @@
 /**
- * The state of a space as a snapshot has it. It holds the documents and what a new batch needs of the log:
- * where each log ends, the frontier, the latest stamp, and whose each log is. Opening reads this and what has
- * come since, so it costs the size of the space and not of its history. The log is read after that and is
- * authoritative (`snapshot-proof.ts`). docs/protocols/store.md describes the bytes.
- *
- * The snapshot also has the first eight bytes of every batch id. A batch that came since may depend on any of
- * these; one that depends on anything else must not be applied.
+ * The state of a space as a checkpoint has it: the documents, and what a new batch needs of the log: where each log
+ * ends, the frontier, the latest stamp, and whose each log is. docs/protocols/store.md describes the bytes.
  */
 import { Writer } from '../../base/codec.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
@@ -14,7 +9,6 @@ import type { SavedDocuments } from '../documents/documents.ts';
 
 /** Version 2 is that of a restricted space. */
 export const versions = { unlocked: 1, locked: 2 };
-export const idPrefixBytes = 8;
 
 export interface LogEnd {
   readonly replicaId: ReplicaId;
@@ -38,13 +32,11 @@ export interface SpaceState {
   readonly logs: readonly LogEnd[];
   readonly frontier: readonly BatchId[];
   readonly stamp: HybridTime;
-  /** `idPrefixBytes` of each id, ascending, in one piece. */
-  readonly ids: Uint8Array;
   readonly documents: SavedDocuments;
 }
 
 export function encodeSpaceState(state: SpaceState): Uint8Array {
-  const { keyHash, logs, frontier, stamp, ids, documents } = state;
+  const { keyHash, logs, frontier, stamp, documents } = state;
   const writer = keyHash
     ? new Writer().byte(versions.locked).bytes(keyHash)
     : new Writer().byte(versions.unlocked);
@@ -54,7 +46,7 @@ export function encodeSpaceState(state: SpaceState): Uint8Array {
   writer.varUint(frontier.length);
   for (const id of frontier) writer.id(id);
   writeHybridTime(writer, stamp);
-  writer.varUint(ids.length / idPrefixBytes).bytes(ids);
+  writer.varUint(0);
   for (const saved of [documents.texts, documents.documents]) {
     writer.varUint(saved.size);
     for (const [documentId, bytes] of saved) writer.id(documentId).varBytes(bytes);

@@ -1,5 +1,5 @@
 /**
- * When a snapshot is made, and of what. It covers everything that is here, once the disk has all of
+ * When a checkpoint is made, and of what. It covers everything that is here, once the disk has all of
  * it and nobody types. So it never goes beyond the log beside it. What has come since the last
  * snapshot stays small, so opening hardly notices it.
  */
@@ -10,12 +10,14 @@ import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Documents } from '../documents/documents.ts';
 import type { WriteQueue } from './write-queue.ts';
-import { encodeSpaceState, idPrefixBytes, type LogEnd, type SpaceState } from './snapshot.ts';
+import type { LogEnd, SpaceState } from './snapshot.ts';
 
 /** A snapshot needs at least this many new batches; in a long log, one in sixteen, */
 const batchesMin = 32;
 /** but never more than this: applying them takes some ten milliseconds. */
 const batchesMax = 512;
+/** Documents that never rest are saved in one step after this many, or opening would take ever longer. */
+const batchesOverdue = 16 * batchesMax;
 /** Wait after the last keystroke: making a snapshot takes some ten milliseconds. */
 const quietMs = 2000;
 
@@ -33,6 +35,10 @@ export class Snapshots {
   readonly #context: SnapshotsContext;
   /** How many batches the last snapshot has. */
   #at = 0;
+  /** The log's `replayCost` then. */
+  #costAt = 0;
+  /** The log's length when the next one first had to wait for its documents. */
+  #waitsAt = Infinity;
   #editedMs: number;
   /** The length of the log at the last tick, and when it last grew. */
   #seen = { count: 0, atMs: -Infinity };
@@ -61,39 +67,42 @@ export class Snapshots {
   }
 
   /**
-   * `documents`: the log's state. `encode`: for a checkpoint, the snapshot of a long log, which is opened
-   * without a replay.
+   * `documents`: the log's state. True if one is due, and waits for `documents.saveInSteps`.
    */
-  tick(documents: Documents, nowMs: number, isClosing = false, encode?: typeof encodeSpaceState): void {
+  tick(
+    documents: Documents,
+    nowMs: number,
+    isClosing: boolean,
+    encode: (state: SpaceState) => Uint8Array,
+  ): boolean {
     const { log, writeQueue } = this.#context;
-    if (documents.hasPending) return;
+    if (documents.hasPending) return false;
     const count = log.delivered.length;
-    const fresh = count - this.#at;
+    const fresh = Math.max(count - this.#at, log.delivered.replayCost - this.#costAt);
     if (count !== this.#seen.count) this.#seen = { count, atMs: nowMs };
-    if (fresh < Math.min(batchesMax, Math.max(batchesMin, count >> 4))) return;
+    if (fresh < Math.min(batchesMax, Math.max(batchesMin, count >> 4))) return false;
     const areOthersTyping = fresh < batchesMax && nowMs - this.#seen.atMs < quietMs;
-    if (!isClosing && (areOthersTyping || nowMs - this.#editedMs < quietMs)) return;
-    if (!writeQueue.isAtRest || writeQueue.isDroppingSnapshot) return;
-    // Only a checkpoint can describe branches or a floor. A short log with either is replayed.
-    if ((log.forked.size > 0 || log.floor !== undefined) && encode === undefined) return;
-    // The rest at the next tick.
-    if (!isClosing && !documents.saveSome()) return;
+    if (!isClosing && (areOthersTyping || nowMs - this.#editedMs < quietMs)) return false;
+    if (!writeQueue.isAtRest || writeQueue.isDroppingSnapshot) return false;
+    if (!isClosing && !documents.isSaved && count < this.#waitsAt + batchesOverdue) {
+      this.#waitsAt = Math.min(this.#waitsAt, count);
+      return true;
+    }
     const state = this.stateOf(documents);
-    if (state === undefined) return;
+    if (state === undefined) return false;
     this.#at = count;
-    writeQueue.storeSnapshot(
-      { clock: new Map(log.clock), state: (encode ?? encodeSpaceState)(state) },
-      nowMs,
-    );
+    this.#costAt = log.delivered.replayCost;
+    this.#waitsAt = Infinity;
+    writeQueue.storeSnapshot({ clock: new Map(log.clock), state: encode(state) }, nowMs);
+    return false;
   }
 
   /** Nothing may be pending. Undefined if the space has more logs than a state can list. */
   stateOf(documents: Documents): SpaceState | undefined {
-    const { log, writeQueue, hybridClock, writer, incarnation, keyHash } = this.#context;
+    const { log, hybridClock, writer, incarnation, keyHash } = this.#context;
     const logs = this.#logs();
     const frontier = [...log.frontier];
     if (logs === undefined || frontier.length > clockEntriesMax) return undefined;
-    const ids = writeQueue.merkleTree.beginnings(idPrefixBytes);
     return {
       keyHash,
       writer,
@@ -101,7 +110,6 @@ export class Snapshots {
       logs,
       frontier,
       stamp: hybridClock.last,
-      ids,
       documents: documents.save(),
     };
   }

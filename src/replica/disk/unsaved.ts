@@ -20,15 +20,14 @@ export interface Unsaved {
 /** Closes batches of the pending edits on a copy of the log's end, so the replica can go on. */
 export const unsavedIn = (replica: Pick<Replica, 'inspect'>): Unsaved => replica.inspect(unsavedOf);
 
-function unsavedOf({ config, ownLog, loader, delivery, writeQueue, hybridClock }: Wiring): Unsaved {
+function unsavedOf({ config, ownLog, log, delivery, writeQueue, hybridClock }: Wiring): Unsaved {
   const { name } = ownLog;
-  const { ends } = loader;
   const { unstored } = writeQueue;
   const batches = unstored.filter(batch => ownLog.has(batch));
   const bodies = delivery.documents.peekPending();
-  const clock = new Map(ends.clock);
-  let tail: { readonly id: BatchId; readonly nextCounter: number } | undefined = ends.tailOf(name);
-  let frontier = ends.dependenciesFor(name);
+  const clock = new Map(log.clock);
+  let tail: { readonly id: BatchId; readonly nextCounter: number } | undefined = log.tailOf(name);
+  let frontier = log.dependenciesFor(name);
   const context = {
     config,
     name,
@@ -36,7 +35,7 @@ function unsavedOf({ config, ownLog, loader, delivery, writeQueue, hybridClock }
     records: [...ownLog.records],
     log: {
       clock,
-      tailOf: (of: typeof name) => (of === name ? tail : ends.tailOf(of)),
+      tailOf: (of: typeof name) => (of === name ? tail : log.tailOf(of)),
       lastOf: () => undefined,
       dependenciesFor: () => frontier,
     },

@@ -13,7 +13,12 @@ import { batchBodyBytesMax, counterMax } from '../../base/limits.ts';
 import type { Context } from '../../crdt/context.ts';
 import { bytesOf, decodeDocumentBatch } from '../../crdt/document/batch-codec.ts';
 import { Document, type DocumentOptions } from '../../crdt/document/document.ts';
-import { decodeDocument, encodeDocument } from '../../crdt/document/state-codec.ts';
+import {
+  decodeDocument,
+  encodeDocument,
+  encodeDocumentInSteps,
+  openDocument,
+} from '../../crdt/document/state-codec.ts';
 import type { DocumentBatch } from '../../crdt/document/messages.ts';
 import type { TextOp } from '../../crdt/text/messages.ts';
 import { decodeTextState, encodeTextState } from '../../crdt/text/state-codec.ts';
@@ -37,7 +42,10 @@ export interface DocumentEngine {
   ): ReturnType<Document['apply']> & { readonly translated?: DocumentBatch };
   /** Its state, for a snapshot; equal documents have equal bytes. */
   save(document: Document): Uint8Array;
+  saveInSteps(document: Document): Generator<void, Uint8Array>;
   load(bytes: Uint8Array, context: Context): Decoded<Document>;
+  /** As `openDocument`. */
+  loadLazily(bytes: Uint8Array, context: Context, fail: (reason: string) => never): Document;
   saveText(text: Text): Uint8Array;
   loadText(bytes: Uint8Array, writer: Pick<Context, 'replicaId' | 'counter' | 'stamp'>): Decoded<Text>;
   /**
@@ -78,6 +86,8 @@ export const documentEngine: DocumentEngine = {
   },
   save: encodeDocument,
   load: (bytes, context) => decodeDocument(bytes, { ...context, erasedNameOf }, inLog),
+  saveInSteps: encodeDocumentInSteps,
+  loadLazily: (bytes, context, fail) => openDocument(bytes, { ...context, erasedNameOf }, inLog, fail),
   saveText: encodeTextState,
   loadText: decodeTextState,
   renamed: renamedBatch,

@@ -101,12 +101,8 @@ test('many documents are made ready to be saved some at a time, and each once un
   const { replicaId } = new Author(1);
   const documents = new Documents(replicaId, counting, { stamp: () => ({ wallMs: 1, logical: 0 }) });
   for (let n = 0; n < 25; n++) documents.edit(documentOf(n), [{ from: 0, to: 0, insert: String(n) }], 0);
-  const steps = [1, 2, 3].map(() => ({ isReady: documents.saveSome(10), made }));
-  expect(steps).toEqual([
-    { isReady: false, made: 10 },
-    { isReady: false, made: 20 },
-    { isReady: true, made: 25 },
-  ]);
+  const steps = Array.from(documents.saveInSteps(), () => made);
+  expect([steps, documents.isSaved]).toEqual([Array.from({ length: 25 }, (_, n) => n + 1), true]);
   documents.edit(documentOf(7), [{ from: 0, to: 0, insert: 'Again ' }], 0);
   expect(documents.save().texts.size).toBe(25);
   // That one, and an empty one to compare with.

@@ -9,7 +9,6 @@
  */
 import type { WritersKeys } from '../../base/writers-box.ts';
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
-import { equalBytes } from '../../base/bytes.ts';
 import type { Context, OpId } from '../../crdt/context.ts';
 import type { Counter } from '../../crdt/counter.ts';
 import type { Document } from '../../crdt/document/document.ts';
@@ -27,6 +26,7 @@ import type { Reading } from '../../sync/pasts.ts';
 import { batchOpsBytesMax, PendingOperations } from './pending-operations.ts';
 import type { DocumentEngine } from './document-engine.ts';
 import type { Carried } from '../../sync/access/carried.ts';
+import { Shelf } from './shelf.ts';
 
 /** Bytes of one transaction on a document: a batch holds it whole, beside the rest of a section. */
 export const transactionBytesMax = batchOpsBytesMax;
@@ -40,8 +40,13 @@ export class TransactionTooLarge extends Error {
   }
 }
 
-/** Documents saved at once: some ten milliseconds' worth. */
-const savedAtOnce = 256;
+/** The saved state of a document is malformed. The space reopens from its history, and has the document then. */
+export class UnreadableDocument extends Error {
+  override readonly name = 'UnreadableDocument';
+  constructor(reason: string) {
+    super(`a document's saved state cannot be read (${reason}); it is being rebuilt from the history`);
+  }
+}
 
 /** Someone else's edit, already applied. */
 export type Changed =
@@ -86,16 +91,13 @@ export class Documents {
    * knows and nothing else.
    */
   readonly #counter: Counter = { next: 0 };
-  readonly #texts = new Map<DocumentId, Text>();
+  readonly #texts: Shelf<Text>;
   /** For the texts that were written in here since this replica opened. */
   readonly #undos = new Map<DocumentId, TextUndo>();
-  readonly #documents = new Map<DocumentId, Document>();
+  readonly #documents: Shelf<Document>;
   #isAutomatic = false;
-  /** What has not changed since it was last saved. */
-  readonly #saved = {
-    texts: new Map<DocumentId, Uint8Array>(),
-    documents: new Map<DocumentId, Uint8Array>(),
-  };
+  /** Somebody has got an `UnreadableDocument`. */
+  isUnreadable = false;
 
   /** `shared`: what all documents have in common, as `Context` says. */
   constructor(
@@ -113,96 +115,100 @@ export class Documents {
       forebears: name =>
         name === this.#carried?.author ? this.#carried.forebears : (shared.forebears?.(name) ?? []),
     };
+    const fail = (reason: string): never => {
+      this.isUnreadable = true;
+      throw new UnreadableDocument(reason);
+    };
+    this.#texts = new Shelf({
+      create: () => new Text(replicaId, this.#counter, { stamp: shared.stamp }),
+      open: bytes => {
+        const text = this.#loadText(bytes);
+        return text.ok ? text.value : fail(text.reason);
+      },
+      // oxlint-disable-next-line require-yield
+      *save(text) {
+        return engine.saveText(text);
+      },
+    });
+    this.#documents = new Shelf({
+      create: () => engine.open(this.#newContext()),
+      open: bytes => engine.loadLazily(bytes, this.#newContext(), fail),
+      save: document => engine.saveInSteps(document),
+    });
   }
 
-  /**
-   * Gets some of what has changed ready to save. Thousands at once would hold up a keystroke. False if there
-   * is more.
-   */
-  saveSome(most = savedAtOnce): boolean {
-    let left = most;
-    for (const [id, text] of this.#texts) {
-      if (this.#saved.texts.has(id)) continue;
-      if (left-- === 0) return false;
-      this.#saved.texts.set(id, this.#engine.saveText(text));
-    }
-    for (const [id, document] of this.#documents) {
-      if (this.#saved.documents.has(id)) continue;
-      if (left-- === 0) return false;
-      this.#saved.documents.set(id, this.#engine.save(document));
-    }
-    return true;
+  /** Whether `save` would encode nothing. */
+  get isSaved(): boolean {
+    return this.#texts.isSaved && this.#documents.isSaved;
   }
-
-  /** Everything that is here, one after the other. Nothing may be pending. */
+  /** Gets what has changed ready for `save`, in short steps between which edits may come. */
+  *saveInSteps(): Generator<void, void> {
+    yield* this.#texts.saveInSteps();
+    yield* this.#documents.saveInSteps();
+  }
+  /** Everything that is here. Nothing may be pending. */
   save(): SavedDocuments {
-    this.saveSome(Infinity);
-    const emptyText = this.#engine.saveText(new Text(this.#replicaId, { next: 0 }));
-    const empty = this.#engine.save(this.#newDocument());
-    return { texts: written(this.#saved.texts, emptyText), documents: written(this.#saved.documents, empty) };
+    return { texts: this.#texts.save(), documents: this.#documents.save() };
   }
 
-  /** Loads saved state into empty documents. Returns the reason if the bytes are invalid. */
+  /** Checks and decodes saved state that nothing here has requested. Returns the reason if the bytes are invalid. */
   restore({ texts, documents }: SavedDocuments): string | undefined {
     for (const [id, bytes] of texts) {
-      const text = this.#engine.loadText(bytes, {
-        replicaId: this.#replicaId,
-        counter: this.#counter,
-        stamp: this.#shared.stamp,
-      });
+      const text = this.#loadText(bytes);
       if (!text.ok) return text.reason;
-      this.#texts.set(id, text.value);
-      this.#saved.texts.set(id, bytes);
+      this.#texts.restore(id, bytes, text.value);
     }
     for (const [id, bytes] of documents) {
       const document = this.#engine.load(bytes, this.#newContext());
       if (!document.ok) return document.reason;
-      this.#documents.set(id, document.value);
-      this.#saved.documents.set(id, bytes);
+      this.#documents.restore(id, bytes, document.value);
     }
     return undefined;
   }
+  /** The same for what this device has saved. Each document is checked and decoded when it is first needed. */
+  restoreLazily({ texts, documents }: SavedDocuments): void {
+    for (const [id, bytes] of texts) this.#texts.restore(id, bytes);
+    for (const [id, bytes] of documents) this.#documents.restore(id, bytes);
+  }
+  /** Saved documents that nobody holds, listens to or can undo may leave memory, until they are needed again. */
+  release(): void {
+    this.#texts.release(id => this.#undos.has(id));
+    this.#documents.release((_, document) => document.hasListeners || document.recorder !== undefined);
+  }
 
+  #loadText(bytes: Uint8Array): ReturnType<DocumentEngine['loadText']> {
+    const { stamp } = this.#shared;
+    return this.#engine.loadText(bytes, { replicaId: this.#replicaId, counter: this.#counter, stamp });
+  }
   #newContext(): Context {
     return { replicaId: this.#replicaId, counter: { next: 0 }, ...this.#shared };
   }
-  #newDocument(): Document {
-    return this.#engine.open(this.#newContext());
-  }
 
-  /** A text exists as soon as it is requested, so two people who create it at once get one text. */
   text(documentId: DocumentId): Text {
-    let text = this.#texts.get(documentId);
-    if (text === undefined) {
-      text = new Text(this.#replicaId, this.#counter, { stamp: this.#shared.stamp });
-      this.#texts.set(documentId, text);
-    }
-    return text;
+    return this.#texts.get(documentId);
   }
-
   /** A text's contents; undefined if it was neither requested nor edited. */
   contentsOf(documentId: DocumentId): string | undefined {
-    return this.#texts.get(documentId)?.toString();
+    return this.#texts.has(documentId) ? this.text(documentId).toString() : undefined;
+  }
+  /** Whether both have saved this text, and as the same bytes. */
+  hasSameText(other: Documents, documentId: DocumentId): boolean {
+    const saved = this.#texts.savedOf(documentId);
+    return saved !== undefined && saved === other.#texts.savedOf(documentId);
   }
 
   /** Texts that were requested or edited. */
   textIds(): Iterable<DocumentId> {
-    return this.#texts.keys();
+    return this.#texts.ids();
   }
-
   /** The same for documents of named values. */
   documentIds(): Iterable<DocumentId> {
-    return this.#documents.keys();
+    return this.#documents.ids();
   }
 
   /** A document of named values. Edit it through `transact` only. */
   document(documentId: DocumentId): Document {
-    let document = this.#documents.get(documentId);
-    if (document === undefined) {
-      document = this.#newDocument();
-      this.#documents.set(documentId, document);
-    }
-    return document;
+    return this.#documents.get(documentId);
   }
 
   get hasPending(): boolean {
@@ -305,8 +311,7 @@ export class Documents {
    * than `transactionBytesMax`, it is rolled back and the error is thrown.
    */
   transact(documentId: DocumentId, edits: (document: Document) => void): boolean {
-    const document = this.document(documentId);
-    this.#saved.documents.delete(documentId);
+    const document = this.#documents.edit(documentId);
     let operations: Uint8Array | undefined;
     const batch = document.atomically(
       () => edits(document),
@@ -326,7 +331,7 @@ export class Documents {
   }
 
   #note(documentId: DocumentId, ops: readonly TextOp[]): void {
-    this.#saved.texts.delete(documentId);
+    this.#texts.edit(documentId);
     this.#pending.addText(documentId, ops, this.#isAutomatic);
   }
 
@@ -385,8 +390,14 @@ export class Documents {
     firstCounter: number,
     reading?: Reading,
   ): Changed | string | undefined {
-    if (section.kind === textSection) return this.#applyText(section, author, firstCounter, reading);
-    return section.kind === documentSection ? this.#applyDocument(section, author, reading) : undefined;
+    try {
+      if (section.kind === textSection) return this.#applyText(section, author, firstCounter, reading);
+      return section.kind === documentSection ? this.#applyDocument(section, author, reading) : undefined;
+    } catch (error) {
+      // The batch is stored, and the replay applies it.
+      if (error instanceof UnreadableDocument) return error.message;
+      throw error;
+    }
   }
 
   /** The counter of our next operation on any text. */
@@ -406,8 +417,7 @@ export class Documents {
     if (countersOf(ops.value) !== section.counters) return 'counters do not add up';
     const meant = reading === undefined ? ops.value : this.#engine.renamedText(ops.value, reading);
     if (meant === undefined) return 'of either branch';
-    this.#saved.texts.delete(section.documentId);
-    const text = this.text(section.documentId);
+    const text = this.#texts.edit(section.documentId);
     const before = countBeginnings(text);
     const applied = text.apply(meant);
     if (!applied.ok) return applied.reason;
@@ -424,21 +434,11 @@ export class Documents {
     if (counters !== 0) return 'counters do not add up';
     const batch = this.#engine.read(operations, author);
     if (!batch.ok) return batch.reason;
-    this.#saved.documents.delete(documentId);
-    const document = this.document(documentId);
+    const document = this.#documents.edit(documentId);
     const meant = reading === undefined ? batch.value : this.#engine.renamed(batch.value, document, reading);
     if (meant === undefined) return 'of either branch';
     const applied = this.#engine.apply(document, meant);
     if (!applied.ok) return applied.reason;
     return { type: 'document', changes: applied.changes, translated: applied.translated };
   }
-}
-
-/** Ascending, without those that are still empty. */
-function written(
-  saved: ReadonlyMap<DocumentId, Uint8Array>,
-  empty: Uint8Array,
-): ReadonlyMap<DocumentId, Uint8Array> {
-  const kept = [...saved].filter(([, bytes]) => !equalBytes(bytes, empty));
-  return new Map(kept.sort(([a], [b]) => (a < b ? -1 : 1)));
 }

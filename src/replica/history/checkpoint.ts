@@ -77,11 +77,7 @@ function readBlocks(reader: Reader, index: BatchIndex): void {
   );
 }
 
-export function encodeCheckpoint(
-  state: Omit<SpaceState, 'ids'>,
-  extras: CheckpointExtras,
-  log: BatchLog,
-): Uint8Array {
+export function encodeCheckpoint(state: SpaceState, extras: CheckpointExtras, log: BatchLog): Uint8Array {
   const { index, segments, records, caches } = extras;
   const version = log.forked.size > 0 ? versionWithForks : versionWithBlocks;
   const writer = log.floor
@@ -90,7 +86,7 @@ export function encodeCheckpoint(
   if (version === versionWithForks) writeKeys(writer, extras.packsOfBranches());
   writeBlocks(writer, index, records);
   if (version === versionWithForks) writeForks(writer, log);
-  writer.varBytes(encodeSpaceState({ ...state, ids: new Uint8Array() })).varUint(index.logs.length);
+  writer.varBytes(encodeSpaceState(state)).varUint(index.logs.length);
   for (const { replicaId, incarnation } of index.logs) writer.id(replicaId).varUint(incarnation);
   index.write(writer);
   writer.varUint(records.length);
@@ -120,7 +116,7 @@ export function restoreCheckpoint(
   const { state, ends, stems, forks } = read.value;
   if (blocks && index.blocks.every(block => index.fill(block, blocks.get(block.key)))) index.loadedFrom = 0;
   if (forks.branches.length > 0 && index.loadedFrom > 0) return undefined;
-  if (delivery.documents.restore(state.documents) !== undefined) return undefined;
+  delivery.documents.restoreLazily(state.documents);
 
   for (const record of extras.records) config.gate?.note(record);
   const tails = new Map(state.logs.map(({ replicaId, id, nextCounter }) => [replicaId, { id, nextCounter }]));

@@ -55,10 +55,6 @@ export class HistoryPort {
 
   // ── Opening ───────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** False while the log behind a snapshot is being read. */
-  get isLogRead(): boolean {
-    return !this.#wiring.loader.isReading;
-  }
   /** Called once, while memory has every batch. `index` is empty. */
   attach(history: History, index: StoredIndex): void {
     const { log, writeQueue } = this.#wiring;
@@ -67,8 +63,6 @@ export class HistoryPort {
     const storedCount = log.delivered.length - writeQueue.unstoredCount;
     for (const batch of log.delivered.inMemory().slice(0, storedCount)) history.stored(batch);
     this.#wiring.history = history;
-    // The snapshot of a short log is no checkpoint.
-    this.renewCheckpoint();
   }
 
   /** Fills an empty replica and empty `extras`. If it returns undefined, both must be thrown away. */
@@ -126,6 +120,9 @@ export class HistoryPort {
     return String(keyHash) === String(this.config.gate?.keyHash);
   }
 
+  get documents(): Pick<Documents, 'saveInSteps' | 'release'> {
+    return this.#wiring.delivery.documents;
+  }
   /** Empty, to replay the log into. */
   newDocuments(): Documents {
     return this.#wiring.delivery.newDocuments();
@@ -137,10 +134,6 @@ export class HistoryPort {
   get hasForkAside(): boolean {
     const { log, config } = this;
     return config.gate?.hasForkAside(name => log.clock.get(name) ?? 0) === true;
-  }
-  /** False while the replica shows a snapshot that its log has not confirmed. */
-  get isVerified(): boolean {
-    return (this.#wiring.loader.snapshotProof?.verification.type ?? 'verified') === 'verified';
   }
 
   /** Applies the access records among these. */
@@ -167,11 +160,11 @@ export class HistoryPort {
 
   // ── The disk ──────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Queues a checkpoint, if one is due. */
-  checkpoint(extras: CheckpointExtras, isClosing: boolean): void {
+  /** Queues a checkpoint, if one is due. True if that waits for `documents.saveInSteps`. */
+  checkpoint(extras: CheckpointExtras, isClosing: boolean): boolean {
     const { commits, delivery, config } = this.#wiring;
-    if (delivery.needsReplay || config.gate?.hasErased(extras.index.logs, this.log) === true) return;
-    commits.snapshots.tick(delivery.documents, config.clock.monotonicMs(), isClosing, state =>
+    if (delivery.needsReplay || config.gate?.hasErased(extras.index.logs, this.log) === true) return false;
+    return commits.snapshots.tick(delivery.documents, config.clock.monotonicMs(), isClosing, state =>
       encodeCheckpoint(state, extras, this.#wiring.log),
     );
   }

@@ -10,15 +10,16 @@
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { MerkleTree } from '../../sync/merkle-tree.ts';
-import type { Verification } from '../disk/snapshot-proof.ts';
 import type { SavedDocuments } from '../documents/documents.ts';
 import type { Link } from '../peers/peers.ts';
 import type { Item } from '../../sync/packs/items.ts';
-import type { DocumentId } from '../../base/ids.ts';
+import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import type { Segments } from './segments.ts';
 
 /** From this many batches on, a log is long. The sizes of packs are multiples of it. */
 export const longLogBatches = 1024;
+/** A log that costs more than this many keystrokes to replay gets checkpoints, also before it is long. */
+export const replayCostMax = 128;
 /** The first byte of a snapshot that is a checkpoint. */
 export const checkpointVersion = 3;
 /** The first byte of a piece of a shared checkpoint. */
@@ -27,6 +28,21 @@ export const checkpointMessage = 22;
 export const wantsCheckpointField = 'wantsCheckpoint';
 /** The key, among the packs, of the note that this disk has started from one and has not verified it. */
 export const unverifiedKey = '03';
+
+/** Whether this device has checked what it shows against the history. */
+export type Verification =
+  | { readonly type: 'verified' }
+  /**
+   * What is shown rests on a checkpoint (a signed state without its history) from `signer`. `isStalled`:
+   * nobody is sending its history.
+   */
+  | {
+      readonly type: 'promised';
+      readonly signer: DeviceId;
+      readonly done: number;
+      readonly of: number;
+      readonly isStalled: boolean;
+    };
 
 /** The documents after the first `count` batches in the order of delivery. */
 export interface Prefix {

@@ -64,9 +64,7 @@ export function encodeShared({
   records,
 }: SharedCheckpoint): Uint8Array | undefined {
   if (order.length > batchesMax || state.logs.length > logsMax) return undefined;
-  const writer = new Writer()
-    .byte(sharedCheckpointVersion)
-    .varBytes(encodeSpaceState({ ...state, ids: new Uint8Array() }));
+  const writer = new Writer().byte(sharedCheckpointVersion).varBytes(encodeSpaceState(state));
   for (const incarnation of incarnations) writer.varUint(incarnation);
   writeColumn(writer, writeOrder(new Writer(), order).finish());
   writer.varUint(records.length);

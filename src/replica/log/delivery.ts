@@ -5,8 +5,7 @@
  * When a log forks, the operations after the fork get their branch's name. The documents are then rebuilt
  * from the log before anybody reads them.
  */
-import { assert } from '../../base/assert.ts';
-import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import type { ReplicaId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { HybridLogicalClock } from '../../clocks/hybrid-logical-clock.ts';
 import type { BatchLog, Split } from '../../sync/batch-log.ts';
@@ -38,8 +37,6 @@ export interface DeliveryContext {
   readonly hybridClock: HybridLogicalClock;
   readonly carets: Carets;
   peerNetwork(): PeerNetwork | undefined;
-  /** The log behind a snapshot is still being read. */
-  isReading(): boolean;
   /** As `History.forkPrefix`. Undefined if memory has the whole log. */
   forkPrefix(): Prefix | undefined;
   /** This log's certificate is here. */
@@ -53,8 +50,8 @@ export class Delivery {
   #documents: Documents;
   /** A log has forked, and the documents still use the old names. */
   #isOutdated = false;
-  /** A reader's new states need batches that memory has dropped, so no checkpoint is good any more. */
-  needsReplay = false;
+  /** A reader's new states need batches that memory has dropped. */
+  #lacksBatches = false;
   hasStates = false;
 
   constructor(context: DeliveryContext) {
@@ -64,6 +61,10 @@ export class Delivery {
 
   get documents(): Documents {
     return this.#documents;
+  }
+  /** The documents are not what the log says, so no checkpoint is good any more. */
+  get needsReplay(): boolean {
+    return this.#lacksBatches || this.#documents.isUnreadable;
   }
   get isOutdated(): boolean {
     return this.#isOutdated;
@@ -149,19 +150,15 @@ export class Delivery {
     const { config, log, output } = this.#context;
     if (log.floor === undefined) return;
     for (const published of config.gate?.statesIn(batch, log) ?? []) {
-      if (published === 'lacking') this.needsReplay = true;
+      if (published === 'lacking') this.#lacksBatches = true;
       else if (published === 'malformed' || !this.restoreStates(published))
         output.refuse('states: malformed', batch.replicaId);
     }
   }
   restoreStates({ states, later }: PublishedStates): boolean {
-    const saved = this.#documents.save();
     const documents = this.newDocuments();
-    const refusal = documents.restore({
-      texts: new Map([...saved.texts, ...states.texts]),
-      documents: new Map([...saved.documents, ...states.documents]),
-    });
-    if (refusal !== undefined) return false;
+    documents.restoreLazily(this.#documents.save());
+    if (documents.restore(states) !== undefined) return false;
     this.replaceDocuments(documents, later);
     return (this.hasStates = true);
   }
@@ -230,7 +227,6 @@ export class Delivery {
     const { author, at, branch } = split;
     const { output, ownLog, devices, writeQueue } = this.#context;
     this.#isOutdated = true;
-    if (this.#context.isReading()) return;
     this.#context.forked();
     writeQueue.split(split);
     devices.split(split);
@@ -245,13 +241,12 @@ export class Delivery {
    * differences.
    */
   catchUp(): void {
-    if (!this.#isOutdated || this.#context.isReading()) return;
+    if (!this.#isOutdated) return;
     this.#isOutdated = false;
     const { log } = this.#context;
     const documents = this.newDocuments();
     const prefix = this.#context.forkPrefix();
-    const refusal = prefix && documents.restore(prefix.documents);
-    assert(refusal === undefined, 'saved documents can be restored');
+    if (prefix !== undefined) documents.restoreLazily(prefix.documents);
     for (let logIndex = prefix?.count ?? 0; logIndex < log.delivered.length; logIndex++)
       this.#replay(documents, log.delivered.at(logIndex) as Batch);
     this.replaceDocuments(documents);
@@ -260,17 +255,16 @@ export class Delivery {
   /** `later`: delivered batches that `documents` lack. Nothing may be pending. */
   replaceDocuments(documents: Documents, later: readonly Batch[] = []): void {
     const { output, log, ownLog } = this.#context;
-    const before = new Map<DocumentId, string>();
-    const values = [...this.#documents.documentIds()];
-    for (const id of this.#documents.textIds()) before.set(id, this.#documents.text(id).toString());
+    const before = this.#documents;
     for (const batch of later) this.#replay(documents, batch);
     documents.goOnAt(log.tailOf(ownLog.name)?.nextCounter ?? 0);
     this.#documents = documents;
-    for (const id of new Set([...before.keys(), ...documents.textIds()])) {
-      const changes = changesBetween(before.get(id) ?? '', documents.text(id).toString());
+    for (const id of new Set([...before.textIds(), ...documents.textIds()])) {
+      if (documents.hasSameText(before, id)) continue;
+      const changes = changesBetween(before.contentsOf(id) ?? '', documents.text(id).toString());
       if (changes.length > 0) output.textChanged(id, changes, ownLog.name);
     }
-    for (const documentId of new Set([...values, ...documents.documentIds()]))
+    for (const documentId of new Set([...before.documentIds(), ...documents.documentIds()]))
       output.emit({ type: 'document-changed', documentId, changes: [], author: ownLog.name });
     output.emit({ type: 'presence-changed' });
     output.emit({ type: 'status-changed' });

@@ -20,7 +20,6 @@ import type { WriteQueue } from '../disk/write-queue.ts';
 import type { Output } from '../output.ts';
 import { closeBatch } from './own-batches.ts';
 import { Recovery } from '../disk/recovery.ts';
-import type { ResumedLog } from '../disk/resumed-log.ts';
 
 /** Whether we may continue a log. */
 export type OwnLogState =
@@ -36,8 +35,6 @@ export interface OwnLogContext {
   readonly writeQueue: WriteQueue;
   readonly hybridClock: HybridLogicalClock;
   documents(): Documents;
-  /** Stands in for the log while that is being read. */
-  resumed(): ResumedLog | undefined;
   peerNetwork(): PeerNetwork | undefined;
   /** A log's first batch, its certificate, identifies its device. */
   certify(batch: Batch): void;
@@ -66,7 +63,7 @@ export class OwnLog {
     this.#name = replicaId;
     this.recovery = new Recovery({
       ownId: replicaId,
-      clock: () => this.#ends.clock,
+      clock: () => context.log.clock,
       links: () => context.peerNetwork()?.exchange.linkTable.links.values() ?? [],
       nowMs: () => clock.monotonicMs(),
       expectsLink: context.config.expectsLink,
@@ -79,9 +76,6 @@ export class OwnLog {
   /** Its last batch that this device has written. */
   get end(): BatchId | undefined {
     return this.#tips.get(this.#replicaId);
-  }
-  get #ends(): BatchLog | ResumedLog {
-    return this.#context.resumed() ?? this.#context.log;
   }
 
   /** Called before the batches of the store are read. */
@@ -99,12 +93,12 @@ export class OwnLog {
 
   /** The space has more logs than may write in it, so our edits stay pending. */
   get isShutOut(): boolean {
-    const { clock } = this.#ends;
+    const { clock } = this.#context.log;
     return clock.size >= logsWrittenMax && (clock.get(this.#name) ?? 0) < 2;
   }
   /** There is room for its certificate as long as others accept it. */
   get #hasRoom(): boolean {
-    const { clock } = this.#ends;
+    const { clock } = this.#context.log;
     return clock.has(this.#name) ? !this.isShutOut : clock.size < clockEntriesMax;
   }
 
@@ -116,7 +110,7 @@ export class OwnLog {
     const follows = records.length === 0 && writeQueue.canFollow(config.clock.monotonicMs());
     if ((writeQueue.ownUnstored > 0 && !follows) || this.recovery.isRecovering || !this.#hasRoom) return;
     const documents = this.#context.documents();
-    const batch = closeBatch({ config, log: this.#ends, name: this.#name, hybridClock, documents, records });
+    const batch = closeBatch({ config, log, name: this.#name, hybridClock, documents, records });
     if (batch === undefined) return;
     const { id: batchId, sequence, dependencies } = batch;
     const joins = dependencies.length === batchDependenciesMax ? ({ joins: true } as const) : {};
@@ -126,12 +120,7 @@ export class OwnLog {
       this.#tips.set(this.#replicaId, batchId);
       writeQueue.add(own, config.clock.monotonicMs());
     };
-    const resumed = this.#context.resumed();
-    if (resumed === undefined) log.append(batch, closed);
-    else {
-      resumed.append(batch);
-      closed(batch);
-    }
+    log.append(batch, closed);
   }
 
   // ── What others have of it ────────────────────────────────────────────────────────────────────────────────

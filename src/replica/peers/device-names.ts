@@ -43,7 +43,6 @@ export class DeviceNames {
   /** Reads what was delivered since the last call. Memory drops old batches, so call it at each tick. */
   read(): void {
     const { replica } = this.#driver;
-    if (replica.verification.type === 'reading') return;
     if (replica !== this.#replica) {
       [this.#replica, this.#read] = [replica, 0];
       this.countByLog.clear();
@@ -100,7 +99,7 @@ export class DeviceNames {
     if (name === this.#written || replica.isReader || replica.isRecovering) return;
     const { peers, verification } = replica.status();
     const hasCompany = peers.some(peer => peer.state === 'connected' && isOtherDevice(peer));
-    if (!(hasCompany || hasMailbox) || !['verified', 'replaying'].includes(verification.type)) return;
+    if (!(hasCompany || hasMailbox) || verification.type !== 'verified') return;
     this.read();
     this.#written = name;
     const clean = cleanName(name);

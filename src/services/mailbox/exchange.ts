@@ -178,7 +178,8 @@ export class Exchange {
     const inventory = this.#inventory;
     const isUnread = ({ id }: Part): boolean => !inventory.summaries.has(id) && !damaged.has(id);
     // Where most parts may be needless, the first request is for the list alone.
-    let wantsBytes = inventory.summaries.size > 0 && this.#ports.history?.() === undefined;
+    const isShort = this.#log.delivered.length < (this.#ports.history?.()?.unit ?? Infinity);
+    let wantsBytes = inventory.summaries.size > 0 && isShort;
     let known = [...inventory.summaries.keys(), ...inventory.coveredLabels().keys()];
     for (let page = 0; page < mailboxPartsMax; page++) {
       const reply = yield* wait(

@@ -158,10 +158,11 @@ export class AccessChecker implements SyncChecker<TabView> {
       if (this.#isEliOut(tab.under)) this.#hasCheatRead = true;
       else this.#isGivenAway ||= this.#hasCheatRead;
     }
-    if (replica.verification.type === 'reading') world.counts.resumes++;
+    const isResumed = replica.batchLog.delivered.heldFrom > 0;
+    if (isResumed) world.counts.resumes++;
     if (!this.#isJudged(tab)) return;
     if (replica.isReader) world.saw('readersOpened');
-    if (replica.verification.type === 'reading') world.saw('resumesUnderLock');
+    if (isResumed) world.saw('resumesUnderLock');
     for (const written of world.history.batches.values()) {
       if (replica.has(written.batch.id, written.batch)) this.#mustCount(tab, written);
       else if (replica.gate?.isAside(written.batch.id) === true) world.saw('droppedAtOpening');
@@ -300,7 +301,7 @@ export class AccessChecker implements SyncChecker<TabView> {
     // A checkpoint's version depends on the log's length and forks, not on access lists.
     if (snapshot && replica.gate === undefined)
       must(
-        snapshot.state[0] === 1 || isCheckpoint(snapshot.state),
+        isCheckpoint(snapshot.state),
         rules.unlocked,
         () => `${nameOf(tab)} keeps a snapshot of version ${String(snapshot.state[0])}`,
       );

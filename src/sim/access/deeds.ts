@@ -105,7 +105,6 @@ export class Deeds {
     const world = this.#world;
     const { replica, node, runtime } = tab;
     if (this.#rotating.has(tab) || replica.gate?.mayWrite(node.device.deviceKey) === false) return false;
-    if (replica.verification.type === 'reading') return false;
     // Once she is given up, she signs nothing more.
     if (tab.device === this.#absentFounder) return true;
     const givenUp = node.index === bo && this.#absentFounder && deviceOf(this.#absentFounder);
@@ -149,7 +148,7 @@ export class Deeds {
   #backUp(tab: TabView, { to, afterMs }: Extract<Deed, { type: 'backup' }>): boolean {
     const world = this.#world;
     const link = linkOf(tab, true);
-    if (link === undefined || tab.replica.verification.type === 'reading') return false;
+    if (link === undefined) return false;
     const batches = [...tab.replica.batchesBeyond(new Map())];
     const ingest = (): void => {
       const restored = world.tab(to);

@@ -16,7 +16,6 @@ const answerWithinMs = 3000;
 
 /** As the app has them. A program always reopens in place. */
 const browserOptions: Partial<RuntimeOptions> = {
-  prefersSnapshot: true,
   reopensInPlace: reason => reason === 'key-changed',
   accepts: (next, previous) => next.isReader === previous.isReader && next.replicaId === previous.replicaId,
 };
@@ -51,7 +50,7 @@ export class TabProcess {
     await new Promise<void>(resolve => this.whenAwake(resolve));
     const runtime = await SpaceRuntime.open(opened, {
       profile: { name: part, colour: 1 },
-      replica: { documents: documentEngine, traced: 'all', snapshots: part !== 'cheat' },
+      replica: { documents: documentEngine, traced: 'all' },
       reopensInPlace: () => true,
       ...(isBrowser && browserOptions),
     });

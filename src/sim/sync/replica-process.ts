@@ -23,7 +23,6 @@ import {
 import { CommitQueue } from '../../replica/disk/commit-queue.ts';
 import type { Effect } from '../../replica/effects.ts';
 import { openReplica } from '../../replica/open-replica.ts';
-import { resumeReplica } from '../../replica/resume-replica.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Seams } from '../../replica/documents/seams.ts';
 import type { CommitResult } from '../../storage/store.ts';
@@ -38,8 +37,6 @@ import type { World } from './world.ts';
 const tickEveryMs = 250;
 /** How soon a page notices that it is no longer throttled. */
 const throttlePollMs = 1000;
-/** The delay of an idle callback. */
-const idleMs = 20;
 /** From a Worker to its page and back. */
 const hopMs = 0.4;
 
@@ -96,9 +93,7 @@ export class ReplicaProcess implements Process {
       detectorFrom: world.detectorFrom,
       uncleanStop: !node.wasClosedCleanly,
     };
-    const resumed = resumeReplica(config, device.resume());
-    if (resumed !== undefined) world.counts.resumes++;
-    this.replica = resumed ?? openReplica(config, device.load());
+    this.replica = openReplica(config, device.load());
     for (const documentId of world.documents)
       this.mirrors.set(documentId, new Mirror(this.replica.text(documentId).toString()));
     this.session = new Session(world.network, node.index, name, node.random.split(name), {
@@ -285,9 +280,6 @@ export class ReplicaProcess implements Process {
         this.#answer(1, () => {
           answer(device.disk.scrub(after, recordsMax));
         });
-      },
-      idle: answer => {
-        this.#answer(idleMs, answer);
       },
       send: (linkId, lane, bytes) => {
         world.sending(this, bytes, linkId);

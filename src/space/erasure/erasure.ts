@@ -141,7 +141,7 @@ export class Erasure {
     if (this.#state.type === 'backing-off' && nowMs >= this.#state.untilMs) this.#state = idle;
     if (this.#state.type === 'signing' || this.#state.type === 'backing-off') return;
     if (!mustMove && this.#request === undefined) return;
-    if (!this.#isSteady || replica.verification.type === 'reading') return;
+    if (!this.#isSteady) return;
     const bases = gate?.bases.filter(({ id }) => replica.erasurePort.isStored(id)) ?? [];
     if (mustMove) this.#moveIfPossible(gate, bases);
     else this.#followRequest(bases, nowMs);

@@ -9,6 +9,7 @@ import { BatchIndex, indexKeyBytes } from '../../replica/history/batch-index.ts'
 import { isRecord } from '../../replica/history/checkpoint.ts';
 import {
   longLogBatches,
+  replayCostMax,
   type History,
   type Prefix,
   unverifiedKey,
@@ -52,6 +53,8 @@ const backgroundAfterMs = 1500;
 const recalledForMs = 60_000;
 /** Memory holds at most this many of the latest batches for a search, which is about 80 MB. */
 const recalledBatchesMax = 131_072;
+/** How often documents that nobody uses may leave memory. */
+const releaseEveryMs = 60_000;
 const treeAfterMs = 5000;
 const repairEveryMs = 3000;
 /** In a file, fewer batches than this are not worth a pack. */
@@ -95,6 +98,7 @@ export class LongHistory implements History {
   /** When it started, or a pack last added to the log, which then had `#length` batches. */
   #busyMs = 0;
   #length = 0;
+  #releasedMs: number;
 
   /** Takes over from a replica that has all its batches in memory, or none yet. */
   constructor(
@@ -104,6 +108,7 @@ export class LongHistory implements History {
     directory: PackDirectory,
   ) {
     this.port = port;
+    this.#releasedMs = port.config.clock.monotonicMs();
     this.unit = disk.longLogBatches ?? longLogBatches;
     this.index = new BatchIndex(port.log, randomBytes(indexKeyBytes));
     // A simulated device that never packs has an infinite unit.
@@ -120,7 +125,8 @@ export class LongHistory implements History {
         this.unverified !== undefined ||
         this.index.loadedFrom > 0 ||
         port.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
-      needsMerkleRoot: () => this.summary.count < this.unit && port.log.floor === undefined,
+      needsMerkleRoot: () =>
+        this.summary.count < Math.min(this.unit, replayCostMax) && port.log.floor === undefined,
     });
     port.attach(this, this.index);
   }
@@ -154,8 +160,13 @@ export class LongHistory implements History {
     const isCalm = nowMs - this.#busyMs >= backgroundAfterMs;
     const { delivered } = port.log;
     this.trimMemory();
-    if (isPlain && (isCalm || isClosing)) port.checkpoint(this, isClosing);
+    if (isPlain && (isCalm || isClosing) && port.checkpoint(this, isClosing))
+      context.run('saving the documents', () => this.#saveDocuments());
     if (isClosing) return;
+    if (nowMs - this.#releasedMs >= releaseEveryMs) {
+      this.#releasedMs = nowMs;
+      port.documents.release();
+    }
     if (this.index.loadedFrom > 0 && (isCalm || port.log.waitingCount > 0))
       context.run('loading the index', () => blocks.load().then(() => false));
     if (this.#forkIndexes.size > 0) context.run('forking', () => this.#fork());
@@ -176,12 +187,9 @@ export class LongHistory implements History {
     if (log.lost.size + damaged.size > 0) context.run('repairing', () => scrubber.repair(), repairEveryMs);
   }
 
-  /**
-   * A fork that is set aside unresolved, or an earlier version's snapshot that is not yet proven, needs the
-   * batches where they are.
-   */
+  /** A fork that is set aside unresolved needs the batches where they are. */
   get #isPlain(): boolean {
-    return this.port.isVerified && !this.port.hasForkAside;
+    return !this.port.hasForkAside;
   }
 
   get #context(): Context {
@@ -201,6 +209,13 @@ export class LongHistory implements History {
   }
 
   // ── The disk ──────────────────────────────────────────────────────────────────────────────────────────────
+
+  async #saveDocuments(): Promise<boolean> {
+    const context = this.#context;
+    await context.idle();
+    await inSlices(context.runtime.platform, this.port.documents.saveInSteps());
+    return false;
+  }
 
   stored(batch: Batch, isRepair = false): void {
     const { log, summary } = this;

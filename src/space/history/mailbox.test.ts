@@ -54,7 +54,8 @@ story('[MAIL16] [MAIL17] a mailbox holds a long history once, in packs', [], asy
   expect(storedBytes(scene)).toBeLessThan(20_000);
   const verify = vi.spyOn(bo.runtime.platform, 'verify');
   expect(await bytesOfFirstVisit(scene, bo)).toBeLessThan(15_000);
-  expect(verify.mock.calls.length).toBeLessThan(5);
+  // One for each pack of 32, and none for a key.
+  expect(verify.mock.calls.length).toBeLessThan(typed.length / 32 + 5);
   const cy = await scene.join('Cy');
   expect(await bytesOfFirstVisit(scene, cy)).toBeLessThan(15_000);
   expect(cy.page.text()).toBe(typed);

@@ -12,7 +12,7 @@ import { fileMailboxKeysOf, mailboxKeysOf, type MailboxKeys } from '../../servic
 import type { Request } from '../../services/mailbox/messages.ts';
 import type { MailboxFailure, MailboxPorts, Steps } from '../../services/mailbox/ports.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { until, within } from '../until.ts';
+import { within } from '../until.ts';
 import type { MailboxContext } from './context.ts';
 import { Keepers } from './keepers.ts';
 import { KeyHandover } from './key-handover.ts';
@@ -173,7 +173,6 @@ export class KeyExchange {
 
   async #round(uploading: () => void): Promise<MailboxFailure | undefined> {
     const { guestEndings, jobs, options, replica, runtime, setting, switchOn } = this.#context;
-    await until(runtime.driver, () => replica.verification.type !== 'reading', jobs.signal);
     if (!replica.isOnline) {
       this.isFetched = false;
       return 'unreachable';

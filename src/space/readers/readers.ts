@@ -136,7 +136,7 @@ export class Readers {
     const { gate } = replica;
     if (gate === undefined || (gate.floor === undefined && !this.#access.givesReadingLink)) return false;
     const isSteady = state === 'running' && !this.#access.state.isMoving && !gate.isBehind;
-    const isSound = ['verified', 'replaying'].includes(replica.verification.type);
+    const isSound = replica.verification.type === 'verified';
     // Readers get nothing of a forked log. This tab is about to begin another.
     if (!isSteady || !isSound || this.#gate === undefined || replica.batchLog.forked.has(replica.replicaId))
       return false;

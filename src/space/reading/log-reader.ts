@@ -42,7 +42,7 @@ export class LogReader {
   /** Waits for the log behind a snapshot, and for unverified history as long as that is arriving. */
   static async open(driver: Watched & { readonly replica?: Replica }, replica: Replica): Promise<LogReader> {
     const isComing = ({ verification }: Replica): boolean =>
-      verification.type === 'reading' || (verification.type === 'promised' && !verification.isStalled);
+      verification.type === 'promised' && !verification.isStalled;
     await until(driver, () => !isComing(replica) || (driver.replica ?? replica) !== replica);
     if (isComing(replica)) throw unreadable();
     if (replica.verification.type === 'promised')

@@ -1,4 +1,4 @@
-/** Opens a runtime's replica from its disk: by a checkpoint, by a snapshot, or by replaying the log. */
+/** Opens a runtime's replica from its disk: by a checkpoint, or by replaying the log. */
 import { toHex } from '../../base/bytes.ts';
 import { spaceKeysOf } from '../../base/space-keys.ts';
 import type { ReplicaConfig } from '../../replica/config.ts';
@@ -11,7 +11,7 @@ import type { HistoryEngine } from '../history/open.ts';
 import type { SpaceCredentials } from '../access/opening.ts';
 import type { InitialState, AccessChunk, OpenedPlatform, Platform } from './platform.ts';
 import type { RuntimeOptions } from './space-runtime.ts';
-import { ignoreExpected, isExpected, JobFailure } from './failures.ts';
+import { isExpected, JobFailure } from './failures.ts';
 
 export type Config = Omit<ReplicaConfig, 'replicaId' | 'incarnation'>;
 
@@ -36,8 +36,6 @@ export async function openStored(
     return opened;
   // What a joiner wrote on a shared checkpoint waits for its history, and is not stranded.
   if (initial.stored.packs?.includes(unverifiedKey) === true) return opened;
-  // The log behind a snapshot is not read yet, so it lacks everything.
-  if (replica.verification.type === 'reading') return opened;
   const isRepaired = await chunk
     ?.loadMover()
     .then(({ repairStranded }) => repairStranded(platform, config.keys, generation, checkpoint))
@@ -60,21 +58,15 @@ async function openAsItIs(
   const config: Config = {
     ...configOf(platform, options, credentials, chunk),
     uncleanStop,
-    // No link is used while the log behind a snapshot is being read.
-    expectsLink: () => platform.network.mesh.present.size > 0 && replica.verification.type !== 'reading',
+    expectsLink: () => platform.network.mesh.present.size > 0,
   };
-  const resumes = options.replica.snapshots !== false && (!uncleanStop || options.prefersSnapshot === true);
   const { disk } = platform;
   const { snapshot, packs } = stored;
   const history =
     packs || (snapshot?.state[0] ?? 0) >= checkpointVersion ? await disk.loadHistory() : undefined;
-  // If that code does not load, the log is replayed instead.
-  const resume = !history && resumes && snapshot ? await disk.loadResume().catch(ignoreExpected) : undefined;
-  const resumed = history
-    ? await history.resume(platform, config, stored, incarnationMin)
-    : resume?.resumeReplica(config, stored, incarnationMin);
+  const resumed = await history?.resume(platform, config, stored, incarnationMin);
   const whole = snapshot && !resumed ? await disk.load() : stored;
-  const replica: Replica = resumed ?? (await openerOf(platform, whole))(config, whole, incarnationMin);
+  const replica = resumed ?? (await openerOf(platform, whole))(config, whole, incarnationMin);
   return { replica, config, chunk, isLong: (history ?? whole.packs) !== undefined };
 }
 

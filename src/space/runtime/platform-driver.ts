@@ -46,12 +46,11 @@ export class PlatformDriver extends ReplicaDriver {
   #changedMs: number;
 
   constructor(replica: Replica, platform: DriverPlatform, onEffect: (effect: Shown) => void) {
-    const { clock, device, disk, scheduler, verify } = platform;
+    const { clock, device, disk, verify } = platform;
     const { mesh } = platform.network;
     super(replica, {
       clock,
       verify,
-      idle: scheduler.idle,
       sign: (message, answer) => void device.sign(message).then(answer, () => answer(undefined)),
       commit: (commit, answer) =>
         this.#commit(commit, committed => {

@@ -22,7 +22,6 @@ import type { MailboxAdapter } from '../mailbox/ports.ts';
 import type * as Locks from '../web/space-access.ts';
 import type { TabLock, TabLocks } from './tab-locks.ts';
 import type { RenewableMesh } from './renewable-mesh.ts';
-import type { resumeReplica } from '../../replica/resume-replica.ts';
 import type { HistoryEngine } from '../history/open.ts';
 
 export type AccessChunk = typeof Locks;
@@ -89,8 +88,7 @@ export interface Disk extends Pick<Store, 'load' | 'resume' | 'scrub'> {
   readonly dataDir?: string;
   /** A simulation lowers it, to get packs from a few edits. A multiple of 4. */
   readonly longLogBatches?: number;
-  /** The code for snapshots, and for long logs. In a page each is a chunk, which may fail to load. */
-  loadResume(): Promise<{ readonly resumeReplica: typeof resumeReplica }>;
+  /** The code for long logs. In a page it is a chunk, which may fail to load. */
   loadHistory(): Promise<HistoryEngine>;
   /** Signs and stores, also before the runtime has started. Never rejects. */
   commit(commit: CommitRequest): Promise<Committed>;
@@ -117,7 +115,7 @@ export interface Disk extends Pick<Store, 'load' | 'resume' | 'scrub'> {
 /** What the disk held when it was opened. */
 export interface InitialState {
   readonly credentials: SpaceCredentials;
-  /** The snapshot and the batches after it, or the whole log. */
+  /** The checkpoint and the batches after it, or the whole log. */
   readonly stored: StoredSpace;
   /** The last run ended in order, at the batch at which the stored log ends. */
   readonly wasClosedCleanly: boolean;

@@ -34,7 +34,7 @@ import {
 import { PlatformDriver } from './platform-driver.ts';
 import type { HostEvent, OpenedPlatform, Platform, MemberStorage } from './platform.ts';
 import type { ReopenReason, Service } from './service.ts';
-import { longLogBatches, wantsCheckpointField } from '../../replica/history/history.ts';
+import { longLogBatches, replayCostMax, wantsCheckpointField } from '../../replica/history/history.ts';
 import type { HistoryEngine } from '../history/open.ts';
 import { Jobs } from './jobs.ts';
 
@@ -42,13 +42,11 @@ export type RuntimeState = 'opening' | 'recovering' | 'running' | 'rekeying' | '
 
 export interface RuntimeOptions {
   readonly profile: Profile;
-  readonly replica: Pick<ReplicaConfig, 'documents' | 'role' | 'snapshots' | 'traced'>;
+  readonly replica: Pick<ReplicaConfig, 'documents' | 'role' | 'traced'>;
   /** If it returns false, services get `mustReopen` instead. */
   readonly reopensInPlace: (reason: ReopenReason, state: RuntimeState) => boolean;
   /** Whether the user of the runtime can continue with this successor. By default it can. */
   readonly accepts?: (next: Replica, previous: Replica) => boolean;
-  /** Uses the snapshot even after a crash, although peers cannot be asked before the log is read. */
-  readonly prefersSnapshot?: boolean;
   /**
    * A joiner of a long history starts from a writer's signed checkpoint, and verifies it afterwards (START1).
    */
@@ -146,8 +144,7 @@ export class SpaceRuntime {
     return this.#history.attach(this);
   }
   get #mayBeginHistory(): boolean {
-    const { history, historyPort } = this.replica;
-    return history !== undefined || (historyPort.isLogRead && this.#reopening === undefined);
+    return this.replica.history !== undefined || this.#reopening === undefined;
   }
   #runHistory(): void {
     const { platform, replica } = this;
@@ -162,7 +159,7 @@ export class SpaceRuntime {
     if (this.#history !== undefined) {
       if (this.#mayBeginHistory) this.#history.attach(this);
     } else if (
-      isLong ||
+      replica.batchLog.delivered.replayCost >= Math.min(long, replayCostMax) ||
       this.#isFarBehind(long) ||
       replica.history !== undefined ||
       replica.historyPort.inbox.packs.length > 0
@@ -503,7 +500,7 @@ export class SpaceRuntime {
       this.#disconnect();
       const isDone = (): boolean => driver.isAtRest || isRefused() || driver.isClosed;
       await until(driver, isDone);
-      // A script may never pause for long enough to get a snapshot otherwise.
+      // A script may never pause for long enough to get a checkpoint otherwise.
       driver.step({ type: 'closing' });
       while (!isDone()) await until(driver, isDone);
       const last = keeping();

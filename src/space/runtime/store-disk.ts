@@ -4,7 +4,6 @@ import { fillIn } from '../../replica/replica-driver.ts';
 import { nobodyThere, type Reach } from '../../storage/failpoints.ts';
 import type { PackReader, Store } from '../../storage/store.ts';
 import type { Device, Disk } from './platform.ts';
-import { resumeReplica } from '../../replica/resume-replica.ts';
 import { HistoryEngine } from '../history/open.ts';
 
 /** The keyring is in memory: a disk that outlives its process overrides that. `reach`: for crash tests. */
@@ -22,7 +21,6 @@ export function storeDisk(
   };
   return {
     tabIndex: 0,
-    loadResume: () => Promise.resolve({ resumeReplica }),
     loadHistory: () => Promise.resolve(new HistoryEngine(store)),
     load: () => store.load(),
     resume: () => store.resume(),

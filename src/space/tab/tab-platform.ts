@@ -116,7 +116,6 @@ function diskOf(
     get tabIndex() {
       return tabClaim.number;
     },
-    loadResume: () => import('../../replica/resume-replica.ts'),
     loadHistory: async () => (await import('./tab-history.ts')).tabHistory(spaceId),
     load: () => readSpace(spaceId, 'load'),
     resume: () => readSpace(spaceId, 'resume'),

@@ -128,12 +128,19 @@ export class RecordsSnapshot {
   #deleted: ORSet | undefined;
   readonly #view = new IdListView(
     id => this.#deleted?.has(id) !== true,
-    id => {
-      let reader = this.#readers.get(id);
-      if (reader === undefined) this.#readers.set(id, (reader = new MapSnapshot(id)));
-      return reader.read(mapIn(this.#records, slotOf(this.#records, id)));
-    },
+    (id, last?: Fields) => shared(last, this.#readRecord(id)),
   );
+
+  /** A record that nobody has edited since it was saved keeps only its snapshot in memory. */
+  #readRecord(id: string): Fields {
+    const record = mapIn(this.#records, slotOf(this.#records, id));
+    const isAsStored = record.container?.isAsStored === true;
+    const reader = this.#readers.get(id) ?? new MapSnapshot(id);
+    const fields = reader.read(record);
+    if (isAsStored) record.container.unbuild();
+    else this.#readers.set(id, reader);
+    return fields;
+  }
 
   read(map: MapView): readonly Fields[] {
     return this.viewOf(map).items();

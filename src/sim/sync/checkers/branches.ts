@@ -33,8 +33,6 @@ const counted = 'a clock counts each branch of a log by its own name';
 
 /** What one process has, by id. */
 interface Known {
-  /** It opened from a snapshot and has not read its log to the end: its batches are checked then. */
-  proving: boolean;
   /**
    * What was confirmed as stored when it opened: it does not read what another process of its device stores
    * meanwhile.
@@ -78,7 +76,6 @@ export class Branches implements SyncChecker {
 
   opened(process: ReplicaProcess): void {
     const known: Known = {
-      proving: process.replica.verification.type !== 'verified',
       promised: new Set(this.#promisedTo(process.node.device)),
       ids: new Set(),
       tips: new Set(),
@@ -91,7 +88,7 @@ export class Branches implements SyncChecker {
       branches: new Map(),
     };
     this.#known.set(process, known);
-    if (!known.proving) this.#begin(process, known);
+    this.#begin(process, known);
   }
 
   #begin(process: ReplicaProcess, known: Known): void {
@@ -121,7 +118,6 @@ export class Branches implements SyncChecker {
 
   after(process: ReplicaProcess): void {
     const known = this.#of(process);
-    if (known.proving) return;
     this.#read(process, known);
     if (!known.changed || process.replica.isBatching) return;
     known.changed = false;
@@ -243,8 +239,6 @@ export class Branches implements SyncChecker {
     const message = decodeSyncMessage(bytes);
     if (!message.ok) return;
     const known = this.#of(process);
-    // Its disk has what the snapshot covers, which is known once the log is read.
-    if (known.proving) return;
     if (message.value.type === 'batches' || message.value.type === 'push') {
       for (const sent of message.value.type === 'push' ? [message.value.batch] : message.value.batches) {
         const batch = decodeBatch(this.#world.crypto, sent);
@@ -273,7 +267,6 @@ export class Branches implements SyncChecker {
   checkpoint(processes: readonly ReplicaProcess[]): void {
     for (const process of processes) {
       const known = this.#of(process);
-      if (known.proving) continue;
       const branches = this.#branchesOf(process, known);
       const { clock } = process.replica;
       for (const [name, batches] of branches)
@@ -307,10 +300,6 @@ export class Branches implements SyncChecker {
   #of(process: ReplicaProcess): Known {
     const known = this.#known.get(process);
     if (known === undefined) throw new Error('a process is opened before it does anything');
-    if (known.proving && process.replica.verification.type === 'verified') {
-      known.proving = false;
-      this.#begin(process, known);
-    }
     return known;
   }
 

@@ -8,11 +8,10 @@
 import { type DeviceId, deviceIdOf } from '../../../base/ids.ts';
 import { clockSentMax } from '../../../base/limits.ts';
 import type { ReadonlyVectorClock } from '../../../clocks/vector-clock.ts';
-import type { Verification } from '../../../replica/disk/snapshot-proof.ts';
 import type { UnverifiedRange } from '../../../replica/history/adopt-checkpoint.ts';
 import type { BatchIndex } from '../../../replica/history/batch-index.ts';
 import type { HistoryPort } from '../../../replica/history/history-port.ts';
-import { longLogBatches, unverifiedKey } from '../../../replica/history/history.ts';
+import { longLogBatches, unverifiedKey, type Verification } from '../../../replica/history/history.ts';
 import {
   type SharedCheckpoint,
   clockOfShared,

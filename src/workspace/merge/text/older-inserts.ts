@@ -15,9 +15,8 @@ export const isReadingInserts = (replica: Replica): boolean =>
 
 /** The operations that inserted these characters. Undefined while they are being read. */
 export function olderInserts(replica: Replica, ids: readonly OpId[]): Iterable<TextOp> | undefined {
-  // After a start from a snapshot or a checkpoint, the log has not been loaded yet.
+  // After a start from a shared checkpoint, the log has not been loaded yet.
   const { verification } = replica;
-  if (verification.type === 'reading') return undefined;
   if (verification.type === 'promised') return verification.isStalled ? [] : undefined;
   const fetched: Fetched = fetchedBy.get(replica) ?? new Map<string, never>();
   fetchedBy.set(replica, fetched);

@@ -69,9 +69,9 @@ test('guests get a long history without anybody reading it back @slow', async ({
   for (const one of [bo, ana]) await holdsOnlyTheEnd(one);
   await bo.page.close();
 
-  // A second tab opens from the same checkpoint and index blocks, and both write.
+  // A second tab opens from the same checkpoint, and both write.
   const second = await Writer.open(ana.page.context(), link);
-  await expect.poll(() => history(second, 'index.blocks.length')).toBeGreaterThan(0);
+  await expect.poll(() => history(second, 'index.knownFrom')).toBeGreaterThan(0);
   await second.page.evaluate("peerloom.session.page.edit([{ from: 0, to: 0, insert: '!' }])");
   await expect.poll(() => textOf(ana)).toBe(`!${typed}`);
   await ana.page.evaluate("peerloom.session.page.edit([{ from: 0, to: 1, insert: '' }])");

@@ -86,10 +86,10 @@ export const packPlants = [
   ),
   plant(
     'PACK11',
-    'blocks-not-loaded',
+    'old-ids-not-searched',
     1,
-    'the stored blocks of the index are never read',
-    history('index-blocks'),
-    ['!index.fill(block, records[at])', 'false'],
+    'the packs are never searched for an old dependency',
+    history('long-history'),
+    ['await log.readDisk(some.filter(logIndex => index.isUnknown(logIndex)));', ''],
   ),
 ];

@@ -112,10 +112,6 @@ export class ReplicaView {
   get history(): History | undefined {
     return this.#wiring.history;
   }
-  /** As `History.loadIndex`. */
-  loadIndex(): Promise<void> | undefined {
-    return this.#wiring.history?.loadIndex();
-  }
   /** The other members that are present or left recently. */
   members(): Iterable<Member> {
     return this.#wiring.peerNetwork?.members.list() ?? [];

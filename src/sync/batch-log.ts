@@ -118,6 +118,10 @@ export class BatchLog {
   get isHoldingBack(): boolean {
     return this.#waiting.heldBack.length > 0;
   }
+  /** The ids that batches wait for. */
+  get awaited(): BatchId[] {
+    return this.#waiting.awaited;
+  }
   get waitingBytes(): number {
     return this.#waiting.bytes;
   }

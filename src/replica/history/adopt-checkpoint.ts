@@ -129,7 +129,7 @@ function extendLog(
     const ofLog = logIndexes[at] as Uint32Array<ArrayBuffer>;
     ofLog.set(span(0, heldCount).map(sequence => log.logIndexIn(replicaId, sequence)));
     log.resume(replicaId, new Numbers(ofLog, count), { id, nextCounter });
-    index.pinned.set(id, ofLog[count - 1] as number);
+    index.pin(id, ofLog[count - 1] as number);
     devices.certify(replicaId, deviceKey);
     config.gate?.certify(replicaId, deviceKey);
     inbox.certified(replicaId);

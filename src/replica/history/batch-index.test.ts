@@ -11,7 +11,7 @@ test('an index of more logs than fit into 16 bits is written and read back', () 
   const names = Array.from({ length: 9000 }, (_, n) => String(n).padStart(32, '0'));
   for (const replicaId of names)
     index.add({ id: replicaId.repeat(2), replicaId, incarnation: 0, bytes: new Uint8Array(400) } as Batch);
-  index.write(writer);
+  index.write(writer, 0);
   copy.read(
     new Reader(writer.finish()),
     index.logs.map(log => ({ ...log, count: 1 })),

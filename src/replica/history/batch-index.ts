@@ -7,8 +7,11 @@
  * fingerprint is a multiply-shift hash (Dietzfelbinger 1996) of the whole id, under a key that never leaves
  * the device. A batch is found by its log and number. Only an id alone, such as a dependency on an old batch,
  * takes a scan, at about a millisecond for a million batches.
+ *
+ * Fingerprints would be most of a space's disk, so a checkpoint has only the latest. An older one is **unknown**
+ * until its batch is read (PACK11).
  */
-import { concatBytes, hexByte, toHex } from '../../base/bytes.ts';
+import { concatBytes, hexByte } from '../../base/bytes.ts';
 import type { Reader, Writer } from '../../base/codec.ts';
 import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
@@ -16,7 +19,7 @@ import type { Batch } from '../../sync/batch.ts';
 import type { Numbered } from '../../sync/branches.ts';
 import { Numbers } from '../../sync/numbers.ts';
 import type { Delivered, StoredIndex } from '../../sync/delivery-order.ts';
-import { blockKeyBytes, sizeClasses, sizeClassOf, sizeUnit } from './index-format.ts';
+import { sizeClasses, sizeClassOf, sizeUnit } from './index-format.ts';
 
 /** Three hashes of sixteen words, each with an offset. */
 export const indexKeyBytes = 3 * 17 * 4;
@@ -46,31 +49,13 @@ export function writeOrder(writer: Writer, entries: Column): Writer {
   return writer;
 }
 
-/**
- * A stored record with the fingerprints of `from <= logIndex < to`. It shares a table with the packs
- * (compressed runs of batches), under a key prefix of its own.
- */
-interface Block {
-  readonly key: string;
-  readonly from: number;
-  readonly to: number;
-}
-export const blockKeyOf = (hash: Uint8Array): string => `02${toHex(hash.subarray(0, blockKeyBytes - 1))}`;
-export const isBlockKey = (key: string): boolean => key.startsWith('02');
-
 export class BatchIndex implements StoredIndex {
   /** In the order of their first batches. */
   readonly logs: Log[] = [];
   size = 0;
-  /** Consecutive, from log index 0 on. */
-  readonly blocks: Block[] = [];
-  /** Before this log index, fingerprints are still on the disk. An unknown one is 0. */
-  loadedFrom = 0;
-  /**
-   * The log indexes of the ids that opening a space looks up: the last batch of each log, and each batch that
-   * a successor log's certificate names as the end of its predecessor.
-   */
-  readonly pinned = new Map<BatchId, number>();
+  /** Before this log index, fingerprints may be unknown, which is 0. */
+  knownFrom = 0;
+  readonly #pinned = new Map<BatchId, number>();
   readonly #log: Branches;
   readonly #key = new Uint32Array(indexKeyBytes / 4);
   #lastSequence = 0;
@@ -126,11 +111,10 @@ export class BatchIndex implements StoredIndex {
     const { high, low } = this.#fingerprint(id);
     if (expected !== undefined)
       return this.#holds(expected, high, low) || this.#holds(expected, 0, 0) ? expected : undefined;
-    if (this.pinned.has(id)) return this.pinned.get(id);
-    const loaded = this.#high.subarray(this.loadedFrom, this.size);
-    for (let at = loaded.length; at > 0;) {
-      at = loaded.lastIndexOf(high, at - 1);
-      if (at >= 0 && this.#low[this.loadedFrom + at] === low) return this.loadedFrom + at;
+    if (this.#pinned.has(id)) return this.#pinned.get(id);
+    for (let at = this.size; at > 0;) {
+      at = this.#high.lastIndexOf(high, at - 1);
+      if (at >= 0 && this.#low[at] === low) return at;
     }
     return undefined;
   }
@@ -162,6 +146,24 @@ export class BatchIndex implements StoredIndex {
     const logIndex = this.logIndexOf(batch.id, batch);
     if (logIndex !== undefined) this.#set(logIndex, batch.id);
   }
+  /** `other` was read from the same checkpoint. */
+  learnFrom(other: BatchIndex): void {
+    this.fill({ from: 0, to: this.knownFrom }, other.fingerprints(0, this.knownFrom));
+    this.knownFrom = other.knownFrom;
+  }
+  isUnknown(logIndex: number): boolean {
+    return logIndex < this.knownFrom && this.#holds(logIndex, 0, 0);
+  }
+  /** The log index of the batch with this log and number, if its fingerprint is unknown. */
+  unknownAt(batch: Numbered): number | undefined {
+    const logIndex = this.#logIndexInStem(batch);
+    return this.isUnknown(logIndex) ? logIndex : undefined;
+  }
+  /** For an id that opening a space looks up, such as the last of a log. */
+  pin(id: BatchId, logIndex: number): void {
+    this.#pinned.set(id, logIndex);
+    if (this.isUnknown(logIndex)) this.#set(logIndex, id);
+  }
   #set(logIndex: number, id: BatchId): void {
     const { high, low } = this.#fingerprint(id);
     this.#high[logIndex] = high;
@@ -184,37 +186,28 @@ export class BatchIndex implements StoredIndex {
     return { replicaId, incarnation, sequence, length: sizeUnit << (entry % sizeClasses) };
   }
 
-  get blocksEnd(): number {
-    return this.blocks.at(-1)?.to ?? 0;
-  }
-  addBlock(key: string, count: number): void {
-    this.blocks.push({ key, from: this.blocksEnd, to: this.blocksEnd + count });
-  }
-
   /** Little-endian, like every platform that we run on. */
   fingerprints(from: number, to: number): Uint8Array {
     return concatBytes(bytesOf(this.#high.subarray(from, to)), bytesOf(this.#low.subarray(from, to)));
   }
-  /** The inverse. False if `bytes` are missing or have another length. */
-  fill({ from, to }: Omit<Block, 'key'>, bytes: Uint8Array | undefined): boolean {
-    if (bytes?.length !== 6 * (to - from)) return false;
+  /** The inverse. */
+  fill({ from, to }: { readonly from: number; readonly to: number }, bytes: Uint8Array): void {
     bytesOf(this.#high).set(bytes.subarray(0, 4 * (to - from)), 4 * from);
     bytesOf(this.#low).set(bytes.subarray(4 * (to - from)), 2 * from);
-    return true;
   }
 
-  /** Everything but `logs`, `blocks` and their fingerprints. */
-  write(writer: Writer): void {
+  /** Everything but `logs`, and the fingerprints before `from`. */
+  write(writer: Writer, from: number): void {
     const { size } = this;
-    writer.bytes(bytesOf(this.#key)).varUint(size).bytes(this.fingerprints(this.blocksEnd, size));
+    writer.bytes(bytesOf(this.#key)).varUint(size).bytes(this.fingerprints(from, size));
     writeOrder(writer, this.order);
   }
 
-  /** Fills an index that has only its `blocks`. Returns the log indexes of each log's batches. */
-  read(reader: Reader, logs: readonly (Log & { readonly count: number })[]): Numbers[] {
+  /** Fills an empty index. Returns the log indexes of each log's batches. */
+  read(reader: Reader, logs: readonly (Log & { readonly count: number })[], from: number): Numbers[] {
     for (const { replicaId, incarnation } of logs) this.#addLog({ replicaId, incarnation });
     bytesOf(this.#key).set(reader.bytes(indexKeyBytes));
-    const from = (this.loadedFrom = this.blocksEnd);
+    this.knownFrom = from;
     const size = (this.size = reader.varUint(from + reader.left));
     if (size < from || size !== logs.reduce((sum, { count }) => sum + count, 0))
       reader.fail('the index does not match the logs');

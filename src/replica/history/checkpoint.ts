@@ -13,7 +13,6 @@ import { decodeSpaceState } from '../disk/decode-snapshot.ts';
 import { encodeSpaceState, type SpaceState } from '../disk/snapshot.ts';
 import type { Wiring } from '../wiring.ts';
 import type { BatchIndex } from './batch-index.ts';
-import { blockKeyBytes } from './index-format.ts';
 import { noForks, readForks, writeForks } from './checkpoint-forks.ts';
 import { checkpointVersion } from './history.ts';
 import type { Segments } from './segments.ts';
@@ -25,6 +24,8 @@ const segmentsCacheId = 'f'.repeat(32) as DocumentId;
 export interface CheckpointExtras {
   readonly index: BatchIndex;
   readonly segments: Segments;
+  /** `longLogBatches`, or less in a simulation. */
+  readonly unit: number;
   /**
    * The packs (compressed runs of batches) with branches that the log has, by `shortKeyOf`. A clock
    * cannot say that opening may skip them.
@@ -45,7 +46,7 @@ const versionWithBlocks = 4;
 const versionWithForks = 8;
 /** A reader's: version 4, after the hash of its floor. */
 const versionWithFloor = 7;
-const blockBatchesMax = 2 ** 16;
+const keyBytes = 17;
 
 export const isCheckpoint = ([version = 0]: Uint8Array): boolean =>
   [checkpointVersion, versionWithBlocks, versionWithForks, versionWithFloor].includes(version);
@@ -55,26 +56,36 @@ function writeKeys(writer: Writer, keys: readonly string[]): void {
   for (const key of keys) writer.id(key);
 }
 
-const readKeys = (reader: Reader): string[] => readSome(reader, reader.left, () => reader.id(blockKeyBytes));
+const readKeys = (reader: Reader): string[] => readSome(reader, reader.left, () => reader.id(keyBytes));
 
-function writeBlocks(writer: Writer, index: BatchIndex, records: readonly Batch[]): void {
-  writer.varUint(index.blocks.length);
-  for (const { key, from, to } of index.blocks) writer.id(key).varUint(to - from);
+/** The log index of the first fingerprint that a checkpoint has. */
+function firstStored({ index, unit }: CheckpointExtras, log: BatchLog): number {
+  const branches = [...log.forked.keys()].flatMap(author => log.branchesOf(author));
+  const forkIndexes = branches.flatMap(({ parent, logIndexes }) => (parent ? (logIndexes.at(0) ?? []) : []));
+  return Math.min(Math.max(index.knownFrom, index.size - 4 * unit), ...forkIndexes);
+}
+
+function writeUnknown(writer: Writer, index: BatchIndex, knownFrom: number, records: readonly Batch[]): void {
+  writer.varUint(1).bytes(new Uint8Array(keyBytes)).varUint(knownFrom);
   const closed = records
     .flatMap(({ body }) => (body.type === 'certificate' ? (body.closes ?? []) : []))
     .map(id => ({ id, logIndex: index.logIndexOf(id) ?? Infinity }))
-    .filter(({ logIndex }) => logIndex < index.blocksEnd);
+    .filter(({ logIndex }) => logIndex < knownFrom);
   writer.varUint(closed.length);
   for (const { id, logIndex } of closed) writer.id(id).varUint(logIndex);
 }
 
-function readBlocks(reader: Reader, index: BatchIndex): void {
-  readSome(reader, reader.left, () =>
-    index.addBlock(reader.id(blockKeyBytes), reader.varUint(blockBatchesMax)),
-  );
-  readSome(reader, reader.left, () =>
-    index.pinned.set(reader.id(batchIdBytes) as BatchId, reader.varUint(index.blocksEnd - 1)),
-  );
+function readUnknown(reader: Reader) {
+  let knownFrom = 0;
+  readSome(reader, reader.left, () => {
+    reader.skip(keyBytes);
+    knownFrom += reader.varUint(counterMax);
+  });
+  const closed = readSome(reader, reader.left, () => ({
+    id: reader.id(batchIdBytes) as BatchId,
+    logIndex: reader.varUint(knownFrom - 1),
+  }));
+  return { knownFrom, closed };
 }
 
 export function encodeCheckpoint(state: SpaceState, extras: CheckpointExtras, log: BatchLog): Uint8Array {
@@ -84,11 +95,12 @@ export function encodeCheckpoint(state: SpaceState, extras: CheckpointExtras, lo
     ? new Writer().byte(versionWithFloor).id(log.floor.hash)
     : new Writer().byte(version);
   if (version === versionWithForks) writeKeys(writer, extras.packsOfBranches());
-  writeBlocks(writer, index, records);
+  const knownFrom = firstStored(extras, log);
+  writeUnknown(writer, index, knownFrom, records);
   if (version === versionWithForks) writeForks(writer, log);
   writer.varBytes(encodeSpaceState(state)).varUint(index.logs.length);
   for (const { replicaId, incarnation } of index.logs) writer.id(replicaId).varUint(incarnation);
-  index.write(writer);
+  index.write(writer, knownFrom);
   writer.varUint(records.length);
   for (const { bytes } of records) writer.varBytes(bytes);
   writer
@@ -101,21 +113,21 @@ export function encodeCheckpoint(state: SpaceState, extras: CheckpointExtras, lo
 
 /**
  * Fills an empty replica and empty `extras`. Undefined if the checkpoint is malformed: both must then be thrown
- * away. The caller must check that its batches count under the replica's key. `blocks`: by key, if they were read.
+ * away. The caller must check that its batches count under the replica's key.
  */
 export function restoreCheckpoint(
   wiring: Wiring,
   bytes: Uint8Array,
   extras: CheckpointExtras,
-  blocks?: ReadonlyMap<string, Uint8Array | undefined>,
 ): SpaceState | undefined {
   const { config, log, delivery, devices, writeQueue } = wiring;
   const { index } = extras;
   const read = decode(bytes, reader => readCheckpoint(wiring, reader, extras));
   if (!read.ok) return undefined;
   const { state, ends, stems, forks } = read.value;
-  if (blocks && index.blocks.every(block => index.fill(block, blocks.get(block.key)))) index.loadedFrom = 0;
-  if (forks.branches.length > 0 && index.loadedFrom > 0) return undefined;
+  // Only a fingerprint tells the batches of two branches apart.
+  if (forks.branches.some(({ logIndexes }) => (logIndexes.at(0) ?? Infinity) < index.knownFrom))
+    return undefined;
   delivery.documents.restoreLazily(state.documents);
 
   for (const record of extras.records) config.gate?.note(record);
@@ -125,7 +137,7 @@ export function restoreCheckpoint(
     log.resume(name, logIndexes, tails.get(name), parent);
   for (const { replicaId: name, id, deviceKey } of ends) {
     const { author, base, logIndexes } = log.branchNamed(name) as Branch;
-    index.pinned.set(id, logIndexes.at(-1) as number);
+    index.pin(id, logIndexes.at(-1) as number);
     devices.certify(author, deviceKey);
     devices.branched(author, name, base);
   }
@@ -135,6 +147,7 @@ export function restoreCheckpoint(
   }
   log.delivered.useStoredIndex(extras.index);
   log.delivered.putBack(extras.records);
+  for (const record of extras.records) index.learn(record);
   if (forks.branches.length > 0)
     log.pasts.restore(
       forks.steps.map(({ logIndex, past }) => ({
@@ -153,21 +166,11 @@ export function restoreCheckpoint(
   return state;
 }
 
-/** What to read for a checkpoint. `keys`: of its blocks. `areNeeded`: it cannot be opened without them. */
-export function readingListOf(checkpoint: Uint8Array) {
-  const keys: string[] = [];
-  let packsOfBranches: readonly string[] = [];
-  decode(checkpoint, reader => {
-    const version = reader.byte();
-    if (version === versionWithForks) packsOfBranches = readKeys(reader);
-    else if (version === versionWithFloor) reader.id(idBytes);
-    else if (version !== versionWithBlocks) return;
-    readSome(reader, reader.left, () => {
-      keys.push(reader.id(blockKeyBytes));
-      reader.varUint();
-    });
-  });
-  return { keys, packsOfBranches, areNeeded: checkpoint[0] === versionWithForks };
+/** As `CheckpointExtras.packsOfBranches`. */
+export function packsOfBranchesIn(checkpoint: Uint8Array): string[] {
+  let keys: string[] = [];
+  decode(checkpoint, reader => void (reader.byte() === versionWithForks && (keys = readKeys(reader))));
+  return keys;
 }
 
 function readCheckpoint(
@@ -182,7 +185,8 @@ function readCheckpoint(
   if (floor !== log.floor?.hash || (floor === undefined && config.gate?.isAboveFloor === true))
     reader.fail('another floor');
   if (version === versionWithForks) readKeys(reader);
-  if (version >= versionWithBlocks) readBlocks(reader, index);
+  const { knownFrom, closed } =
+    version >= versionWithBlocks ? readUnknown(reader) : { knownFrom: 0, closed: [] };
   const forks = version === versionWithForks ? readForks(reader) : noForks;
   const state = decodeSpaceState(part());
   if (!state.ok) reader.fail(state.reason);
@@ -198,13 +202,14 @@ function readCheckpoint(
       .reduce((sum, { logIndexes }) => sum + logIndexes.length, counts.get(replicaId) ?? 0);
     return { replicaId, incarnation: reader.varUint(counterMax), count };
   });
-  const stems = index.read(reader, logs).map((logIndexes, at) => {
+  const stems = index.read(reader, logs, knownFrom).map((logIndexes, at) => {
     const { replicaId: name, count } = logs[at] as (typeof logs)[number];
     if (logIndexes.length !== count) reader.fail('the index does not match the logs');
     // A stem is delivered before any of its branches.
     if (count !== counts.get(name)) logIndexes.cut(counts.get(name) ?? 0);
     return { name, logIndexes };
   });
+  for (const { id, logIndex } of closed) index.pin(id, logIndex);
   const names = new Set(
     [...stems, ...forks.branches].flatMap(({ name, logIndexes }) => (logIndexes.length > 0 ? name : [])),
   );

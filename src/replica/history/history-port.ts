@@ -66,12 +66,8 @@ export class HistoryPort {
   }
 
   /** Fills an empty replica and empty `extras`. If it returns undefined, both must be thrown away. */
-  restoreCheckpoint(
-    bytes: Uint8Array,
-    extras: CheckpointExtras,
-    blocks?: ReadonlyMap<string, Uint8Array | undefined>,
-  ): SpaceState | undefined {
-    return restoreCheckpoint(this.#wiring, bytes, extras, blocks);
+  restoreCheckpoint(bytes: Uint8Array, extras: CheckpointExtras): SpaceState | undefined {
+    return restoreCheckpoint(this.#wiring, bytes, extras);
   }
 
   /**

@@ -9,11 +9,12 @@
  */
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { Batch } from '../../sync/batch.ts';
+import type { Numbered } from '../../sync/branches.ts';
 import type { MerkleTree } from '../../sync/merkle-tree.ts';
 import type { SavedDocuments } from '../documents/documents.ts';
 import type { Link } from '../peers/peers.ts';
 import type { Item } from '../../sync/packs/items.ts';
-import type { DeviceId, DocumentId } from '../../base/ids.ts';
+import type { BatchId, DeviceId, DocumentId } from '../../base/ids.ts';
 import type { Segments } from './segments.ts';
 
 /** From this many batches on, a log is long. The sizes of packs are multiples of it. */
@@ -85,8 +86,10 @@ export interface History {
   /** What users of documents have derived from them. It is stored with the checkpoint, and goes with it. */
   readonly caches: ReadonlyMap<DocumentId, Uint8Array>;
   setCache(documentId: DocumentId, bytes: Uint8Array): void;
-  /** Until this resolves, an old batch is known only by its log and number (PACK11). Undefined once it has. */
-  loadIndex(): Promise<void> | undefined;
+  /** Until this resolves, the log takes an old batch for its own if the log and number are the same (PACK11). */
+  lookUp(batches: readonly Numbered[]): Promise<void>;
+  /** Until this resolves, the log may not know an old id. Without `ids`, it reads the whole history. */
+  search(ids?: readonly BatchId[]): Promise<void>;
   readonly lostCount: number;
   isLost(batch: Batch): boolean;
   /** Whether a read has found a batch with `from <= logIndex < to` to be lost. */

@@ -5,5 +5,3 @@ import type { Batch } from '../../sync/batch.ts';
 export const sizeUnit = 320;
 export const sizeClasses = 16;
 export const sizeClassOf = ({ bytes }: Batch): number => 32 - Math.clz32(bytes.length / sizeUnit);
-
-export const blockKeyBytes = 17;

@@ -4,7 +4,7 @@
  */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { isInRange, isShortKey, rangesOf, type Range } from '../../sync/packs/key.ts';
+import { isInRange, isObsoleteKey, rangesOf, type Range } from '../../sync/packs/key.ts';
 import { unverifiedKey } from './history.ts';
 
 type Position = Pick<Batch, 'replicaId' | 'sequence'>;
@@ -14,8 +14,8 @@ export class PackDirectory {
   /** The ranges of each readable pack, by key. */
   readonly packs = new Map<string, readonly Range[]>();
   readonly damaged = new Set<string>();
-  /** The records of inner signatures that an earlier version has left. */
-  signatureKeys: readonly string[] = [];
+  /** The records that an earlier version has left. */
+  obsoleteKeys: readonly string[] = [];
   hasUnverifiedNote = false;
   readonly #byLog = new Map<ReplicaId, Entry[]>();
   #lastFound = new Map<ReplicaId, Entry | undefined>();
@@ -23,7 +23,7 @@ export class PackDirectory {
   /** `keys`: all that the store has now. Other tabs add packs too. */
   merge(keys: readonly string[]): void {
     this.hasUnverifiedNote = keys.includes(unverifiedKey);
-    this.signatureKeys = keys.filter(isShortKey);
+    this.obsoleteKeys = keys.filter(isObsoleteKey);
     for (const key of keys) if (!this.damaged.has(key)) this.add(key);
   }
 

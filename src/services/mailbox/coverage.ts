@@ -7,6 +7,7 @@ import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
+import type { Numbered } from '../../sync/branches.ts';
 
 /** The batches of one log with `from <= sequence < to` that lead to `last`. */
 export interface Run {
@@ -46,8 +47,8 @@ export const countIn = (runs: readonly Run[]): number =>
   runs.reduce((sum, { from, to }) => sum + to - from, 0);
 
 /** Whether the log has the run's last batch, and so all of it. */
-export const isLogged = (log: Pick<BatchLog, 'has'>, { last, replicaId, to }: Run): boolean =>
-  log.has(last, { replicaId, sequence: to - 1 });
+export const isLogged = (log: Pick<BatchLog, 'has'>, run: Run): boolean => log.has(run.last, endOf(run));
+export const endOf = ({ replicaId, to }: Run): Numbered => ({ replicaId, sequence: to - 1 });
 
 interface Range {
   readonly from: number;

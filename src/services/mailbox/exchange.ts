@@ -14,9 +14,9 @@ import { equalBytes, toHex, utf8 } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
 import { mailboxPartsMax } from '../../base/limits.ts';
 import { covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
-import { decodeBatch, isPack, isSigned, signedMessage, type Batch } from '../../sync/batch.ts';
+import { decodeBatch, isPack, isSigned, namedBy, signedMessage, type Batch } from '../../sync/batch.ts';
 import { Archive } from './archive.ts';
-import { inCausalOrder, runsOf, countIn, joinRuns, type FirstIn } from './coverage.ts';
+import { endOf, inCausalOrder, runsOf, countIn, joinRuns, type FirstIn } from './coverage.ts';
 import { EarlyStart } from './early-start.ts';
 import { deleteParts } from './emptying.ts';
 import { Inventory, type Unsettled, claimsOf } from './inventory.ts';
@@ -131,7 +131,9 @@ export class Exchange {
   *receiveLabel(id: string, label: Uint8Array): Steps<void> {
     if (!this.isNews(id)) return;
     const summary = yield* openLabel(this.#ports, this.#keys, id, label);
-    if (summary !== undefined) this.#inventory.addLabel(id, summary);
+    if (summary === undefined) return;
+    yield* wait(this.#ports.history?.()?.lookUp(summary.runs.map(endOf)));
+    this.#inventory.addLabel(id, summary);
   }
   /** Whether an announced part may hold something that this device lacks. */
   isNews(id: string): boolean {
@@ -207,7 +209,10 @@ export class Exchange {
       const isEarly =
         this.#earlyStart.isUnverified ||
         (leading.some(mayBeListing) && this.#ports.wantsCheckpoint?.() === true);
-      if (!isEarly) inventory.believeListings();
+      if (!isEarly) {
+        yield* wait(this.#ports.history?.()?.lookUp(inventory.claimedEnds()));
+        inventory.believeListings();
+      }
       const unread = isEarly ? leading : this.parts.filter(isUnread);
       // What was asked for may have been replaced meanwhile, so the rest is tried too.
       const next = new Set(isProgress ? inventory.firstOf(unread) : unread);
@@ -253,6 +258,8 @@ export class Exchange {
     const log = this.#log;
     const open = [...this.#inventory.unsettled].filter(([, { refusals }]) => refusals < refusalsMax);
     if (open.length === 0) return false;
+    const singles = open.flatMap(([, { batches }]) => batches);
+    yield* wait(this.#ports.history?.()?.lookUp(singles));
     const before = log.delivered.length;
     const packs = open.flatMap(([, part]) => part.packs.filter(({ isSettled }) => !isSettled));
     // Under an access list, packs count only once the records are known, and those may build on the packs.
@@ -267,6 +274,7 @@ export class Exchange {
     if (early.length > 0) yield* wait(this.#ports.ingest(early.map(({ bytes }) => bytes)));
     const lacking = open.flatMap(([, { batches }]) => batches.filter(batch => !log.has(batch.id, batch)));
     const lackingIds = new Set(lacking.map(({ id }) => id));
+    yield* wait(this.#ports.history?.()?.search(lacking.flatMap(namedBy).filter(id => !lackingIds.has(id))));
     const offered = new Set(
       inCausalOrder(
         lacking,

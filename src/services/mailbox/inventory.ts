@@ -6,7 +6,8 @@
 import { fromHex } from '../../base/bytes.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
-import { countIn, Coverage, isLogged, type FirstIn, type Run, type LinkedRun } from './coverage.ts';
+import type { Numbered } from '../../sync/branches.ts';
+import { countIn, Coverage, endOf, isLogged, type FirstIn, type Run, type LinkedRun } from './coverage.ts';
 import { mayBeListing, type Listing, type PartKind, type Summary } from './listing.ts';
 import type { Part } from './messages.ts';
 import type { Log } from './ports.ts';
@@ -117,6 +118,11 @@ export class Inventory {
     );
   }
 
+  /** The batches that `believeListings` will ask the log for. */
+  claimedEnds(): Numbered[] {
+    const claims = [...claimsOf(this.writersListings())].filter(([id]) => !this.summaries.has(id));
+    return claims.flatMap(([, { runs }]) => runs.map(endOf));
+  }
   /** Trusts a writer's listing for the parts whose batches the log has already (MAIL17). */
   believeListings(): void {
     const claims = new Map([...this.coveredLabels(), ...claimsOf(this.writersListings())]);

@@ -77,6 +77,8 @@ interface LongLog {
   /** Batches that the disk has lost. */
   readonly lostCount: number;
   hasLost(from: number, to: number): boolean;
+  lookUp(batches: readonly Numbered[]): Later<void>;
+  search(ids: readonly BatchId[]): Later<void>;
   readonly unit: number;
   readonly unverified: object | undefined;
   share(accepts: (clock: ReadonlyVectorClock) => boolean): Later<Uint8Array[]>;

@@ -26,7 +26,7 @@ export interface IngestTarget<Effects> {
     readonly held: { readonly verifyingBytes: number; readonly uncertifiedBytes: number };
     /** Set under an access list. */
     readonly gate?: { olderKeys(): readonly Uint8Array[] } | undefined;
-    loadIndex?(): Promise<void> | undefined;
+    readonly history?: { search(): Promise<void> } | undefined;
     ingestRecords(batches: readonly Uint8Array[]): Effects;
     ingest(batches: readonly Uint8Array[]): Effects;
   };
@@ -86,8 +86,8 @@ export async function feedBatches<Effects>(
     const { verifyingBytes, uncertifiedBytes } = replica.held;
     return verifyingBytes === 0 || verifyingBytes + uncertifiedBytes < verifyingBytesLow;
   };
-  const loading = replica.loadIndex?.();
-  if (loading) await loading;
+  // The file may have another branch of a log, with the numbers of old batches.
+  if (replica.history) await replica.history.search();
   run(replica.ingestRecords(batches));
   for (let from = 0, to = 0; from < batches.length; from = to) {
     for (let bytes = 0; to < batches.length && bytes < bytesAtOnce; to++) bytes += batches[to]?.length ?? 0;

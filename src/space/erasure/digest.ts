@@ -41,7 +41,6 @@ export async function readDigest(
   progress: (share: number) => void,
 ): Promise<{ readonly digest: Digest; readonly rest: DiskLog } | undefined> {
   if (replica.history === undefined || replica.forkedDevices.size > 0) return undefined;
-  await replica.loadIndex();
   const reader = await LogReader.open(driver, replica);
   const { log } = reader;
   const size = [...log.clock.keys()]

@@ -10,7 +10,6 @@ import { catalogueIdOf, replicaIdOf, type BatchId } from '../../base/ids.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { unverifiedKey } from '../../replica/history/history.ts';
-import { isBlockKey } from '../../replica/history/batch-index.ts';
 import type { Gate } from '../../replica/access/gate.ts';
 import type { CommitResult, StoreTransaction } from '../../storage/store.ts';
 import {
@@ -39,6 +38,7 @@ import { changesIn } from './operations.ts';
 import { Described } from './described.ts';
 import { erasedFile, tidy } from './tidy.ts';
 import { TransientFailure } from '../runtime/failures.ts';
+import { isObsoleteKey } from '../../sync/packs/key.ts';
 
 /** These load with this module. */
 export { Publisher } from '../readers/publisher.ts';
@@ -262,7 +262,7 @@ function transactionOf(
     packed: [...stored.batches, ...stored.damaged.filter(record => record.kind === 'batch')]
       .filter(({ batchId }) => !kept.has(batchId))
       .map(({ replicaId, sequence, batchId }) => ({ replicaId, sequence, batchId })),
-    droppedPacks: [...replaced.droppedPacks, ...(stored.packs ?? []).filter(isBlockKey)],
+    droppedPacks: [...replaced.droppedPacks, ...(stored.packs ?? []).filter(isObsoleteKey)],
     settled: stored.outbox.filter(({ replicaId }) => oldLogs.has(replicaId)),
     snapshot: null,
     purges: true,

@@ -13,7 +13,7 @@ import { joinChanges } from './join-changes.ts';
 import { TransientFailure } from '../runtime/failures.ts';
 import type { Jobs } from '../runtime/jobs.ts';
 
-export interface SharedState extends Pick<History, 'hasMailbox' | 'isLost' | 'loadIndex' | 'share'> {
+export interface SharedState extends Pick<History, 'hasMailbox' | 'isLost' | 'lookUp' | 'search' | 'share'> {
   readonly port: HistoryPort;
   unverified: UnverifiedHistory | undefined;
   /** Handles a piece of a checkpoint (a signed state to start from) that a peer has shared. */

@@ -1,16 +1,15 @@
 /** Long logs in virtual time, with packs of at most 32 batches. The rules are in SPEC.md. */
 import { expect, test, vi } from 'vitest';
-import { isBlockKey } from '../../replica/history/batch-index.ts';
 import { VirtualDevice } from '../../sim/year/device.ts';
 import { isPack, isSigned, recordKinds } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { isShortKey, rangesOf, shortKeyOf } from '../../sync/packs/key.ts';
+import { isObsoleteKey, rangesOf, shortKeyOf } from '../../sync/packs/key.ts';
 import { encodePack } from '../../sync/packs/pack.ts';
 import { copyLog, missingEntry } from '../backup/copy-log.ts';
 import { feedBatches } from '../backup/ingest-backup.ts';
 import { storedBatches } from '../reading/whole-log.testing.ts';
 import { MailboxService } from '../services/mailbox.ts';
-import { reopen, Scene } from './scene.testing.ts';
+import { bytesRead, reopen, Scene } from './scene.testing.ts';
 import { until } from '../until.ts';
 import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 
@@ -32,8 +31,7 @@ function story(name: string, run: (scene: Scene, ana: VirtualDevice) => Promise<
 
 const packsOf = ({ store }: VirtualDevice) =>
   [...store.rows.pack].filter(([key]) => rangesOf(key).length > 0);
-const blocksOf = ({ store }: VirtualDevice) => [...store.rows.pack.keys()].filter(isBlockKey).sort();
-const signaturesOf = ({ store }: VirtualDevice) => [...store.rows.pack.keys()].filter(isShortKey).length;
+const signaturesOf = ({ store }: VirtualDevice) => [...store.rows.pack.keys()].filter(isObsoleteKey).length;
 const hasText = (device: VirtualDevice, text: string) =>
   until(device.runtime.driver, () => device.page.text() === text);
 const lostOf = ({ runtime }: VirtualDevice) => runtime.replica.history?.lostCount;
@@ -342,11 +340,12 @@ for (const hasCheckpoint of [true, false])
   );
 
 story(
-  '[PACK9] the inner signatures and the record of an earlier version go unnoticed',
+  '[PACK9] the inner signatures and fingerprints of an earlier version are deleted',
   async (scene, ana) => {
     ana.runtime.driver.record({ type: 'record', kind: recordKinds.compaction, bytes: new Uint8Array() });
     await ana.runtime.close();
-    const packs = packsOf(ana).map(([key]) => ({ key: shortKeyOf(key), bytes: new Uint8Array(64).fill(1) }));
+    const keys = [...packsOf(ana).map(([key]) => shortKeyOf(key)), '02'.repeat(17)];
+    const packs = keys.map(key => ({ key, bytes: new Uint8Array(64).fill(1) }));
     await ana.store.commit({ packs, durability: 'strict' });
     await ana.open();
     expect(signaturesOf(ana)).toBeGreaterThan(0);
@@ -397,7 +396,7 @@ story('the space of packed records is reclaimed once, when typing has paused', a
   expect(reclaim).toHaveBeenCalledOnce();
 });
 
-/** Bo writes "b" on top of Ana's 200th key, alone. Ana types until a block has that key's fingerprint. */
+/** Bo writes "b" on top of Ana's 200th key, alone. Ana types on, and reopens without that key's fingerprint. */
 async function leaveBehind(scene: Scene, ana: VirtualDevice): Promise<VirtualDevice> {
   const bo = await scene.join('Bo');
   await scene.settle();
@@ -405,51 +404,74 @@ async function leaveBehind(scene: Scene, ana: VirtualDevice): Promise<VirtualDev
   bo.append('b');
   await scene.type(ana, 400);
   await scene.settle();
-  expect(blocksOf(ana)).toHaveLength(3);
+  await reopen(ana);
+  expect(await knownFromOf(ana)).toBeGreaterThan(500);
   return bo;
 }
-const isIndexLoaded = async ({ runtime }: VirtualDevice) => (await runtime.history()).index.loadedFrom === 0;
+const knownFromOf = async ({ runtime }: VirtualDevice) => (await runtime.history()).index.knownFrom;
 
-for (const fault of ['whole', 'missing', 'damaged'])
-  story(
-    `[PACK11] an edit that depends on an old batch waits for its index block, which is ${fault}`,
-    async (scene, ana) => {
-      const edit = (await logOf(await leaveBehind(scene, ana))).slice(-1).map(({ bytes }) => bytes);
-      const blocks = blocksOf(ana);
-      await ana.runtime.close();
-      for (const key of blocks)
-        if (fault === 'missing') ana.store.rows.pack.delete(key);
-        else if (fault === 'damaged') ana.store.rows.pack.get(key)?.record.fill(7, 40, 44);
-      const { driver, replica } = await ana.open();
-      expect([replica.verification.type, await isIndexLoaded(ana)]).toEqual(['verified', false]);
-      driver.run(replica.ingest(edit));
-      await until(driver, () => replica.held.waitingBatches === 1);
-      await scene.settle();
-      expect(ana.page.text()).toContain('b');
-      expect(await ana.store.readPacks(blocks)).not.toContain(undefined);
+story('[PACK11] a member who builds on an old batch is searched for no further back', async (scene, ana) => {
+  await leaveBehind(scene, ana);
+  scene.isolate();
+  await until(ana.runtime.driver, () => ana.page.text().includes('b'));
+  expect(await knownFromOf(ana)).toBeGreaterThan(64);
+  // That edit is now in the checkpoint's tail.
+  await scene.settle(500);
+  await ana.crash();
+  await ana.open();
+  expect(ana.page.text()).toContain('b');
+  expect(ana.runtime.replica.delivered.heldFrom).toBeGreaterThan(580);
+});
 
-      // That edit is now in the checkpoint's tail.
-      await reopen(ana);
-      expect(ana.page.text()).toContain('b');
-      expect(ana.runtime.replica.delivered.heldFrom).toBeGreaterThan(580);
-    },
-  );
-
-story(
-  '[PACK11] an imported file is compared only once the batch index is loaded, and a key rotation keeps the index blocks',
-  async (scene, ana) => {
-    await leaveBehind(scene, ana);
+story('[PACK11] opening, syncing and uploading read no old pack', async (scene, ana) => {
+  const bo = await scene.join('Bo');
+  await new MailboxService(ana.runtime, { isOnByDefault: true }).sync();
+  await scene.settle();
+  const read = await bytesRead(ana, async () => {
     await reopen(ana);
-    await take(ana, []);
-    expect(await isIndexLoaded(ana)).toBe(true);
-    const before = blocksOf(ana);
-    await ana.runtime.locks.lock({ stay: [], name: 'Ana' });
+    bo.append('b');
+    await hasText(ana, `${typed}b`);
+    ana.append('c');
+    await hasText(bo, `${typed}bc`);
+  });
+  expect([read, (await knownFromOf(ana)) > 100]).toEqual([0, true]);
+});
+
+for (const route of ['a peer', 'the mailbox', 'a file'])
+  story(`[PACK11] a branch with the numbers of old batches arrives from ${route}`, async (scene, ana) => {
+    const bo = await scene.join('Bo');
     await scene.settle();
-    expect(blocksOf(ana).map(key => before.includes(key))).toEqual([true, true, true]);
-    await ana.runtime.locks.eraseHistory('Ana');
-    expect(blocksOf(ana)).toEqual([]);
-  },
-);
+    await ana.runtime.close();
+    const copy = new VirtualDevice(scene.world, 'Copy');
+    copy.copyProfile(ana);
+    await ana.open();
+    await scene.type(ana, 200);
+    await scene.settle();
+    await Promise.all([ana.runtime.close(), bo.runtime.close()]);
+    const mailbox = new MailboxService(await copy.open());
+    await scene.type(copy, 3, 'y');
+    if (route === 'the mailbox') mailbox.setOn(true);
+    await scene.settle();
+    const file = [...(await copyLog(copy.runtime)).backup.batches];
+    if (route !== 'a peer') await copy.runtime.close();
+    await bo.open();
+    expect(await knownFromOf(bo)).toBeGreaterThan(300);
+    if (route === 'the mailbox') await new MailboxService(bo.runtime).sync();
+    if (route === 'a file') await take(bo, file);
+    await scene.settle(30_000);
+    expect(bo.page.text()).toContain('yyy');
+  });
+
+story('[PACK11] a stored branch that was never delivered is not taken for the history', async (_, ana) => {
+  const log = await logOf(ana);
+  const other = log.slice(0, 64).map((batch, at) => (at === 20 ? { ...batch, stamp: log[1]!.stamp } : batch));
+  await ana.runtime.close();
+  await ana.store.commit({ packs: [encodePack(nobleCrypto, other)], durability: 'strict' });
+  await ana.open();
+  const history = await ana.runtime.history();
+  expect(await history.readSome([25])).toMatchObject([{ id: log[25]!.id }]);
+  expect((await logOf(ana)).map(({ id }) => id)).toEqual(log.map(({ id }) => id));
+});
 
 story('a backup ends with an error if a key rotation has replaced its replica', async (scene, ana) => {
   const bo = await scene.join('Bo');

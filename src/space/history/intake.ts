@@ -2,10 +2,10 @@
  * Checks the packs (compressed runs of batches) that peers and files bring, and hands their batches to the
  * log (PACK1, PACK3).
  */
-import type { ReplicaId } from '../../base/ids.ts';
+import type { BatchId, ReplicaId } from '../../base/ids.ts';
 import { packBatchesMax } from '../../base/limits.ts';
 import { checkpointMessage } from '../../replica/history/history.ts';
-import type { Batch } from '../../sync/batch.ts';
+import { namedBy, type Batch } from '../../sync/batch.ts';
 import { certificateHolds } from '../../sync/certificate.ts';
 import { decodePack, encodePack, proofsIn } from '../../sync/packs/pack.ts';
 import { within } from '../until.ts';
@@ -49,7 +49,6 @@ async function ingest(context: Context, bytes: Uint8Array, from: ReplicaId): Pro
   const { config, log, devices, writeQueue, inbox } = port;
   const { crypto, keys, gate } = config;
   const { platform, driver } = context.runtime;
-  await context.state.loadIndex();
   // Unpacking must not run ahead of the disk: memory would fill, and the page would get no turn.
   await within(platform, diskWithinMs, driver, () => writeQueue.unstoredCount <= packBatchesMax);
   context.state.trimMemory();
@@ -77,6 +76,8 @@ async function ingest(context: Context, bytes: Uint8Array, from: ReplicaId): Pro
   if (uncertified.size > 0) inbox.deferPack({ bytes: bytes.slice(), from }, uncertified);
   const holds = await Promise.all(checked.map(proof => context.verify(keyOf(proof) as Uint8Array, proof)));
   if (holds.includes(false)) return 'signature';
+  await context.state.lookUp(all);
+  await context.state.search(namedOutside(all.filter(batch => !log.has(batch.id, batch))));
   if (!context.isOpen) return 'closed';
 
   const proven = new Set(checked.map(({ replicaId }) => replicaId));
@@ -92,4 +93,10 @@ async function ingest(context: Context, bytes: Uint8Array, from: ReplicaId): Pro
     else port.admit(batch, from);
   }
   return { proven: all.filter(({ replicaId }) => proven.has(replicaId)), count: all.length };
+}
+
+/** What the batches of a pack build on outside it. */
+function namedOutside(batches: readonly Batch[]): BatchId[] {
+  const inside = new Set(batches.map(({ id }) => id));
+  return batches.flatMap(namedBy).filter(id => !inside.has(id));
 }

@@ -3,7 +3,7 @@
  * stored in **packs** (compressed runs) and leave memory. A **checkpoint** is the saved state from which the
  * space opens; a joiner can start from a peer's **shared** one, and verify it later.
  */
-import type { DocumentId, ReplicaId } from '../../base/ids.ts';
+import type { BatchId, DocumentId, ReplicaId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import { BatchIndex, indexKeyBytes } from '../../replica/history/batch-index.ts';
 import { isRecord } from '../../replica/history/checkpoint.ts';
@@ -23,6 +23,7 @@ import type { HistoryPort } from '../../replica/history/history-port.ts';
 import type { Link } from '../../replica/peers/peers.ts';
 import type { PackReader } from '../../storage/store.ts';
 import type { Batch } from '../../sync/batch.ts';
+import type { Numbered } from '../../sync/branches.ts';
 import { span } from '../../sync/numbers.ts';
 import { type Range, shortKeyOf } from '../../sync/packs/key.ts';
 import { itemsOf, type Item, type IngestedPack } from '../../sync/packs/items.ts';
@@ -36,7 +37,6 @@ import type { UnverifiedHistory } from './joiner/unverified-history.ts';
 import { salvage } from './joiner/salvage.ts';
 import { signCheckpoint, startFrom } from './joiner/start.ts';
 import { decodeUnverifiedNote } from './joiner/unverified-note.ts';
-import { IndexBlocks } from './index-blocks.ts';
 import { ingestNextPack, ingestPack } from './intake.ts';
 import { Packer } from './packer.ts';
 import { countLacked, Scrubber } from './scrubber.ts';
@@ -60,13 +60,12 @@ const repairEveryMs = 3000;
 /** In a file, fewer batches than this are not worth a pack. */
 const exportedPackMin = 8;
 
-function jobsOf(context: Context, index: BatchIndex) {
+function jobsOf(context: Context) {
   return {
     context,
     packer: new Packer(context),
     scrubber: new Scrubber(context),
     sender: new Sender(context),
-    blocks: new IndexBlocks(context, index),
   };
 }
 
@@ -115,6 +114,7 @@ export class LongHistory implements History {
     this.segments = new Segments(Math.min(this.unit, longLogBatches));
     this.log = new StoredLog(
       port,
+      this.index,
       { ...reader, scrub: (after, count) => disk.scrub(after, count) },
       directory,
     );
@@ -122,9 +122,7 @@ export class LongHistory implements History {
       port,
       unverifiedFrom: () => this.unverified?.firsts,
       isReceiving: () =>
-        this.unverified !== undefined ||
-        this.index.loadedFrom > 0 ||
-        port.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
+        this.unverified !== undefined || port.config.clock.monotonicMs() - this.#busyMs < treeAfterMs,
       needsMerkleRoot: () =>
         this.summary.count < Math.min(this.unit, replayCostMax) && port.log.floor === undefined,
     });
@@ -134,7 +132,7 @@ export class LongHistory implements History {
   /** Called after every step of the replica. */
   run(runtime: SpaceRuntime): void {
     const isFirst = this.#jobs === undefined;
-    const { context, sender } = (this.#jobs ??= jobsOf(new Context(this, runtime), this.index));
+    const { context, sender } = (this.#jobs ??= jobsOf(new Context(this, runtime)));
     if (isFirst) this.#mayNeedSalvage = this.unverified === undefined && this.log.directory.hasUnverifiedNote;
     const hasPacks = this.port.inbox.packs.length > 0;
     const { delivered } = this.port.log;
@@ -151,7 +149,7 @@ export class LongHistory implements History {
   tick(isClosing = false): void {
     // While history is unverified, the disk keeps the shared checkpoint, and nothing can be read back.
     if (this.#jobs === undefined || this.unverified !== undefined || this.#isAdopting) return;
-    const { context, packer, scrubber, blocks } = this.#jobs;
+    const { context, packer, scrubber } = this.#jobs;
     const { port, log, summary } = this;
     const { damaged } = log.directory;
     const { nowMs } = context;
@@ -167,12 +165,12 @@ export class LongHistory implements History {
       this.#releasedMs = nowMs;
       port.documents.release();
     }
-    if (this.index.loadedFrom > 0 && (isCalm || port.log.waitingCount > 0))
-      context.run('loading the index', () => blocks.load().then(() => false));
+    if (this.index.knownFrom > 0 && port.log.longestWaiting !== undefined)
+      context.run('searching the history', () => this.#searchForWaiting());
     if (this.#forkIndexes.size > 0) context.run('forking', () => this.#fork());
     // A pending erasure deletes this log. A job would store parts of it again, or report them as lost.
     if (port.config.gate?.isBehind === true) return;
-    if (!isCalm || this.index.loadedFrom > 0) return;
+    if (!isCalm) return;
 
     summary.tick(nowMs);
     log.dropCache();
@@ -182,7 +180,6 @@ export class LongHistory implements History {
       context.run('building the tree', () => this.#buildTree());
     if (isPlain && packer.isDue) context.run('packing', () => packer.step());
     else if (packer.isReclaimDue) context.run('reclaiming', () => packer.reclaim());
-    if (isPlain && blocks.isStoreDue) context.run('storing the index', () => blocks.store());
     if (nowMs >= scrubber.dueMs) context.run('scrubbing', () => scrubber.step());
     if (log.lost.size + damaged.size > 0) context.run('repairing', () => scrubber.repair(), repairEveryMs);
   }
@@ -204,7 +201,6 @@ export class LongHistory implements History {
     await until(driver, () => isStored() || driver.failure !== undefined, jobs.signal);
     if (!isStored()) throw new TransientFailure('the disk refuses', { cause: driver.failure?.cause });
     if (this.unverified !== undefined || !this.#isPlain || port.config.gate?.isBehind === true) return;
-    await this.loadIndex();
     while (await packer.step(true));
   }
 
@@ -244,8 +240,41 @@ export class LongHistory implements History {
     summary.building.count++;
   }
 
-  loadIndex(): Promise<void> | undefined {
-    return this.index.loadedFrom > 0 ? this.#jobs?.blocks.load() : undefined;
+  async lookUp(batches: readonly Numbered[]): Promise<void> {
+    let left = batches.flatMap(batch => this.index.unknownAt(batch) ?? []);
+    while (left.length > 0) {
+      const some = this.log.slice(left);
+      await this.log.readDisk(some);
+      left = left.slice(some.length);
+    }
+  }
+
+  async search(ids?: readonly BatchId[]): Promise<void> {
+    const { log } = this.port;
+    const isOpen = (): boolean => this.#jobs?.context.isOpen !== false;
+    for (let left = ids; this.index.knownFrom > 0 && isOpen(); await this.#readOlder()) {
+      left = left?.filter(id => !log.has(id) && !log.isWaiting(id));
+      if (left?.length === 0) return;
+    }
+  }
+  /** The latest first: a batch mostly builds on what its author has seen lately. */
+  async #readOlder(): Promise<void> {
+    const { index, log } = this;
+    const to = index.knownFrom;
+    const some = log.slice(span(Math.max(0, to - 8 * this.unit), to).reverse()).reverse();
+    await log.readDisk(some.filter(logIndex => index.isUnknown(logIndex)));
+    index.knownFrom = Math.min(index.knownFrom, some[0] ?? 0);
+  }
+  async #searchForWaiting(): Promise<boolean> {
+    const { port } = this;
+    const { length } = port.log.delivered;
+    port.releaseWaiting();
+    // Or the next opening would have to search again.
+    if (port.log.delivered.length > length) port.renewCheckpoint();
+    this.#context.flush();
+    if (this.index.knownFrom === 0 || port.log.longestWaiting === undefined) return false;
+    await this.#readOlder();
+    return true;
   }
 
   async refill(): Promise<void> {
@@ -255,7 +284,6 @@ export class LongHistory implements History {
     log.dropCache();
     for (let logIndex = 0; logIndex < summary.count; logIndex++)
       if (port.log.delivered.at(logIndex) === undefined) log.lost.add(logIndex);
-    await this.#jobs?.blocks.storeAgain();
     port.renewCheckpoint();
   }
 
@@ -316,8 +344,6 @@ export class LongHistory implements History {
 
   async #recall(from = this.#retainedFrom): Promise<boolean> {
     const { delivered } = this.port.log;
-    // Without its fingerprint, a batch could be mistaken for another branch's that a stored pack holds.
-    await this.loadIndex();
     for (let to = delivered.heldFrom; to > from && this.#context.isOpen; to -= 2 * this.unit)
       delivered.putBack(await this.log.read(span(Math.max(from, to - 2 * this.unit), to)));
     this.#context.flush();
@@ -329,7 +355,6 @@ export class LongHistory implements History {
     if (some.some(logIndex => this.unverified?.has(logIndex)))
       throw new TransientFailure('the history is not verified yet');
     if (some.some(logIndex => this.port.log.delivered.at(logIndex) === undefined)) {
-      await this.loadIndex();
       if (this.#jobs?.context.isOpen === false) throw new TransientFailure('the replica is closed');
     }
     return this.log.readEach(some);

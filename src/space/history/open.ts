@@ -4,7 +4,7 @@
  */
 import type { ReplicaConfig } from '../../replica/config.ts';
 import type { SpaceState } from '../../replica/disk/snapshot.ts';
-import { isCheckpoint, readingListOf } from '../../replica/history/checkpoint.ts';
+import { isCheckpoint, packsOfBranchesIn } from '../../replica/history/checkpoint.ts';
 import { checkpointVersion, longLogBatches } from '../../replica/history/history.ts';
 import { PackDirectory } from '../../replica/history/pack-directory.ts';
 import { decodeShared, sharedCheckpointVersion } from '../../replica/history/shared-checkpoint.ts';
@@ -56,32 +56,43 @@ export class HistoryEngine {
     stored: StoredSpace,
     incarnationMin: number,
   ): Promise<Replica | undefined> {
-    const open = async (readsBlocks: boolean) =>
-      (await this.resumer(platform, stored, [], readsBlocks))?.(config, stored, incarnationMin);
-    // A later batch may have a dependency that only a block of the index (index-blocks.ts) knows, or,
-    // under a shared checkpoint, only the stored batch itself.
-    const replica = (await open(false)) ?? (await open(true));
+    let waiting: LongHistory | undefined;
+    const open = await this.resumer(platform, stored, [], history => (waiting = history), false);
+    let replica = open?.(config, stored, incarnationMin);
+    if (replica === undefined && waiting !== undefined) {
+      // A later batch may have a dependency whose fingerprint is unknown or, under a shared checkpoint, that only
+      // the stored batch itself names.
+      const { index, port } = waiting;
+      await waiting.search(port.log.awaited);
+      const reopen = await this.resumer(platform, stored, [], history => history.index.learnFrom(index));
+      replica = reopen?.(config, stored, incarnationMin);
+    }
     // The platform holds `stored` while the space is open, and a checkpoint has megabytes.
     if (stored.snapshot) Object.assign(stored.snapshot, { state: Uint8Array.of(checkpointVersion) });
     return replica;
   }
 
-  /** Reads the packs beyond the checkpoint of `read`, if it has one. `journal`: as for `opener`. */
+  /**
+   * Reads the packs beyond the checkpoint of `read`, if it has one. `journal`: as for `opener`. `restored` sees
+   * each history that the checkpoint has filled, before the rest is replayed.
+   */
   async resumer(
     platform: Platform,
     read: StoredSpace,
     journal: readonly StoreTransaction[],
-    readsBlocks = true,
+    restored?: (history: LongHistory) => void,
+    readsCovered = true,
   ): Promise<Resumer | undefined> {
     const { snapshot } = read;
     const isShared = snapshot?.state[0] === sharedCheckpointVersion;
     if (snapshot === undefined || !(isShared || isCheckpoint(snapshot.state)) || read.damaged.length > 0)
       return undefined;
-    const { keys, areNeeded, packsOfBranches } = readingListOf(snapshot.state);
-    const records = readsBlocks || areNeeded ? await this.#reader.readPacks(keys) : undefined;
-    const blocks = records && new Map(keys.map((key, at) => [key, records[at]]));
-    const covered = isShared && readsBlocks ? await coveredOnDisk(platform, snapshot) : [];
-    const { directory, packed } = await this.#unpack(read, snapshot, new Set(packsOfBranches));
+    const covered = isShared && readsCovered ? await coveredOnDisk(platform, snapshot) : [];
+    const { directory, packed } = await this.#unpack(
+      read,
+      snapshot,
+      new Set(packsOfBranchesIn(snapshot.state)),
+    );
     return (config, stored, incarnationMin) => {
       // A fork has dropped it meanwhile.
       if (journal.some(transaction => transaction.snapshot === null)) return undefined;
@@ -91,10 +102,11 @@ export class HistoryEngine {
           const history = new LongHistory(port, platform, this.#reader, directory);
           const state = isShared
             ? restoreShared(history, snapshot.state)
-            : port.restoreCheckpoint(snapshot.state, history, blocks);
+            : port.restoreCheckpoint(snapshot.state, history);
           if (state === undefined || isErased(history, state)) throw new UnusableCheckpoint();
           history.summary.count = history.index.size;
           history.unverified?.assume(covered);
+          restored?.(history);
           // What waits is a fork, which renames what the checkpoint holds, or lacks a dependency.
           if (!port.replay(stored, packed, state) || port.log.waitingCount > 0)
             throw new UnusableCheckpoint();

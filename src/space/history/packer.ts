@@ -1,6 +1,6 @@
 /**
  * Replaces stored batches by packs (compressed runs of them), one transaction a pack (PACK4). It also
- * deletes the inner signatures that versions up to 2.0 stored beside their packs (PACK9).
+ * deletes the inner signatures and fingerprints that versions up to 2.0 stored beside their packs (PACK9).
  */
 import { assert } from '../../base/assert.ts';
 import type { OutboxRow, StoreTransaction } from '../../storage/store.ts';
@@ -32,7 +32,7 @@ export class Packer {
   }
 
   get isDue(): boolean {
-    return this.#context.state.log.directory.signatureKeys.length > 0 || this.#isPackDue(false);
+    return this.#context.state.log.directory.obsoleteKeys.length > 0 || this.#isPackDue(false);
   }
 
   #isPackDue(isUrgent: boolean): boolean {
@@ -65,9 +65,9 @@ export class Packer {
     const { log, port, unit } = context.state;
     const { crypto } = port.config;
     await log.refresh();
-    if (log.directory.signatureKeys.length > 0) {
-      await context.commit({ droppedPacks: log.directory.signatureKeys });
-      log.directory.signatureKeys = [];
+    if (log.directory.obsoleteKeys.length > 0) {
+      await context.commit({ droppedPacks: log.directory.obsoleteKeys });
+      log.directory.obsoleteKeys = [];
       this.#packedMs = context.nowMs;
     }
     this.#loose = this.#loose.filter(logIndex => this.#isLoose(logIndex));

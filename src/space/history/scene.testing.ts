@@ -31,7 +31,7 @@ export async function reopen(device: VirtualDevice): Promise<void> {
   await device.open();
 }
 
-/** Counts the bytes of packs and signatures that a device reads from its disk during `action`. */
+/** Counts the bytes of packs that a device reads from its disk during `action`. */
 export async function bytesRead({ store }: VirtualDevice, action: () => Promise<unknown>): Promise<number> {
   const readPacks = store.readPacks.bind(store);
   let bytes = 0;

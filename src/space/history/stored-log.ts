@@ -13,8 +13,11 @@ import { span } from '../../sync/numbers.ts';
 import type { Range } from '../../sync/packs/key.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 import { TransientFailure } from '../runtime/failures.ts';
+import type { BatchIndex } from '../../replica/history/batch-index.ts';
 
 export type HistoryDisk = PackReader & Pick<Store, 'scrub'>;
+
+type Note = (batches: readonly Batch[]) => void;
 
 export const firstId = '0'.repeat(64) as BatchId;
 /** Bounds the memory of one read if the batches are pastes or pictures. */
@@ -41,11 +44,13 @@ export class StoredLog {
   /** The log indexes of batches that neither disk nor memory has. */
   readonly lost = new Set<number>();
   readonly #port: HistoryPort;
+  readonly #index: BatchIndex;
   /** Consecutive reads share the pack at their boundary. */
   readonly #cache = new Map<string, Batch[]>();
 
-  constructor(port: HistoryPort, disk: HistoryDisk, directory: PackDirectory) {
+  constructor(port: HistoryPort, index: BatchIndex, disk: HistoryDisk, directory: PackDirectory) {
     this.#port = port;
+    this.#index = index;
     this.disk = disk;
     this.directory = directory;
   }
@@ -96,13 +101,26 @@ export class StoredLog {
   async readDisk(logIndexes: readonly number[]): Promise<Map<number, Batch>> {
     const { log } = this.#port;
     const found = new Map<number, Batch>();
+    /** By log index, where the fingerprint is unknown: the batches with that log and number. */
+    const candidates = new Map<number, Batch[]>();
+    const note = (batches: readonly Batch[]): void => {
+      for (const batch of batches) {
+        const unknown = this.#index.unknownAt(batch);
+        const logIndex = unknown ?? log.delivered.logIndexOf(batch.id, batch);
+        if (logIndex === undefined) continue;
+        if (unknown === undefined) found.set(logIndex, batch);
+        else if (candidates.get(logIndex)?.push(batch) === undefined) candidates.set(logIndex, [batch]);
+      }
+    };
     const missing = (): number[] => logIndexes.filter(logIndex => !found.has(logIndex));
-    await this.#readPacks(logIndexes, found);
-    await this.#readRecords(missing(), found);
+    await this.#readPacks(logIndexes, found, note);
+    await this.#readRecords(missing(), note);
+    await this.#choose(missing(), candidates, found);
     if (missing().length > 0) {
       // The records may have been packed since the last refresh.
       await this.refresh();
-      await this.#readPacks(missing(), found);
+      await this.#readPacks(missing(), found, note);
+      await this.#choose(missing(), candidates, found);
     }
     for (const logIndex of missing()) {
       const batch = log.delivered.at(logIndex);
@@ -113,17 +131,44 @@ export class StoredLog {
     return found;
   }
 
-  async #readPacks(logIndexes: readonly number[], found: Map<number, Batch>): Promise<void> {
+  /**
+   * The disk may hold a branch that was never delivered, with the numbers of delivered batches. Then the next batch
+   * of the log names the right one. The log's last has a fingerprint.
+   */
+  async #choose(
+    logIndexes: readonly number[],
+    candidates: ReadonlyMap<number, readonly Batch[]>,
+    found: Map<number, Batch>,
+  ): Promise<void> {
+    for (const logIndex of logIndexes.toSorted((a, b) => b - a)) {
+      const all = candidates.get(logIndex) ?? [];
+      let [batch] = all;
+      if (batch !== undefined && all.some(({ id }) => id !== batch?.id)) {
+        const nextIndex = this.#port.log.logIndexIn(batch.replicaId, batch.sequence + 1);
+        const next = found.get(nextIndex) ?? (await this.readEach([nextIndex]))[0];
+        batch = all.find(({ id }) => id === next?.previous);
+      }
+      if (batch === undefined) continue;
+      this.#index.learn(batch);
+      found.set(logIndex, batch);
+    }
+  }
+
+  async #readPacks(
+    logIndexes: readonly number[],
+    found: ReadonlyMap<number, Batch>,
+    note: Note,
+  ): Promise<void> {
     const tried = new Set<string>();
     for (const logIndex of logIndexes)
       for (const key of found.has(logIndex) ? [] : this.directory.keysAt(this.#port.log.at(logIndex))) {
         if (tried.has(key) || found.has(logIndex)) continue;
         tried.add(key);
-        this.#note(await this.unpack(key), found);
+        note(await this.unpack(key));
       }
   }
 
-  async #readRecords(logIndexes: readonly number[], found: Map<number, Batch>): Promise<void> {
+  async #readRecords(logIndexes: readonly number[], note: Note): Promise<void> {
     const { log, config } = this.#port;
     const ranges = new Map<Range['replicaId'], { from: number; to: number }>();
     for (const { replicaId, sequence } of logIndexes.map(logIndex => log.at(logIndex))) {
@@ -136,16 +181,9 @@ export class StoredLog {
       while (after?.replicaId === replicaId && after.sequence <= to) {
         const step = await this.disk.scrub(after, Math.min(logIndexes.length, to - after.sequence) + 2);
         if (!step.ok) throw new TransientFailure(`the disk cannot be read: ${step.reason}`);
-        this.#note(decodeStored(config, step.whole).batches, found);
+        note(decodeStored(config, step.whole).batches);
         after = step.next;
       }
-    }
-  }
-
-  #note(batches: readonly Batch[], found: Map<number, Batch>): void {
-    for (const batch of batches) {
-      const logIndex = this.#port.log.delivered.logIndexOf(batch.id, batch);
-      if (logIndex !== undefined) found.set(logIndex, batch);
     }
   }
 }

@@ -309,7 +309,6 @@ export class KeyExchange {
     const context = this.#context;
     const { changed, connection, jobs, options, replica, runtime, setting } = context;
     const { adapter, notes } = await connection.load();
-    await replica.loadIndex();
     const { parts, readersParts } = await notes.summaries(this.keys.name);
     jobs.signal.throwIfAborted();
     const uploadKey = (name: string) => notes.uploadKey(name);

@@ -30,6 +30,8 @@ export class ReadersMailbox {
         long && {
           lostCount: long.lostCount,
           hasLost: (from, to) => long.hasLost(from, to),
+          lookUp: batches => long.lookUp(batches),
+          search: ids => long.search(ids),
           unit: long.unit,
           unverified: long.unverified,
           // A checkpoint holds what is in the trash.

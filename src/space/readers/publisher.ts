@@ -77,7 +77,6 @@ export class Publisher {
    */
   async #namedBelow(floor: Floor, record: Batch): Promise<BatchId[]> {
     const { batchLog: log } = this.#replica;
-    await this.#replica.loadIndex();
     const ranges: [from: number, to: number][] = [];
     if (this.#search?.floor !== floor) {
       const recordIndex = log.delivered.logIndexOf(record.id, record) ?? 0;
@@ -88,12 +87,16 @@ export class Publisher {
     const { length } = log.delivered;
     const reader = new LogReader(this.#replica);
     for (const [from, to] of [...ranges, [search.to, length] as const])
-      for await (const some of reader.stream(from, to))
-        for (const { batch } of some)
-          for (const id of floor.covers(batch) ? [] : batch.dependencies) {
-            const named = floor.ids.has(id) ? undefined : log.find(id);
-            if (named !== undefined && floor.covers(named)) search.ids.add(id);
-          }
+      for await (const some of reader.stream(from, to)) {
+        const ids = some
+          .flatMap(({ batch }) => (floor.covers(batch) ? [] : batch.dependencies))
+          .filter(id => !floor.ids.has(id));
+        await this.#replica.history?.search(ids);
+        for (const id of ids) {
+          const named = log.find(id);
+          if (named !== undefined && floor.covers(named)) search.ids.add(id);
+        }
+      }
     search.to = length;
     return [...search.ids].filter(id => !floor.ids.has(id));
   }

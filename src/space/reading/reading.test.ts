@@ -158,7 +158,7 @@ story(
     const text = ana.page.text();
     const delivered = vi.spyOn(DeliveryOrder.prototype, 'push');
     const { heldFrom } = runtime.replica.delivered;
-    expect((await copyLog(runtime)).backup.batches).toHaveLength(runtime.replica.delivered.length);
+    expect(await copyLog(runtime)).toMatchObject({ missing: 0, backup: { clock: runtime.replica.clock } });
     expect(runtime.replica.delivered.heldFrom).toBe(heldFrom);
     scene.isolate('Bo');
     await scene.type(bo, 3, '!');

@@ -24,7 +24,8 @@ export function packKeyOf(hash: Uint8Array, ranges: readonly Range[]): string {
 
 /** Names a pack in a checkpoint. Versions up to 2.0 stored the pack's inner signatures under it. */
 export const shortKeyOf = (packKey: string): string => `01${packKey.slice(2, 2 + 2 * hashBytes)}`;
-export const isShortKey = (key: string): boolean => key.startsWith('01');
+/** Whether it is that of inner signatures, or of a block of fingerprints. Versions up to 2.0 stored both. */
+export const isObsoleteKey = (key: string): boolean => key.startsWith('01') || key.startsWith('02');
 
 /** Empty unless it is the key of a pack. */
 export function rangesOf(key: string): readonly Range[] {

@@ -2,7 +2,7 @@
  * All that erasing history (src/space/erasure), and hiding it from readers (src/space/readers), need of a replica
  * beyond its ordinary commands.
  */
-import type { BatchId } from '../base/ids.ts';
+import type { BatchId, ReplicaId } from '../base/ids.ts';
 import type { Documents, SavedDocuments } from './documents/documents.ts';
 import type { Wiring } from './wiring.ts';
 import type { Section } from '../sync/batch.ts';
@@ -23,11 +23,13 @@ export interface ErasurePort {
   hasStates(): boolean;
   /** A reader's documents show these until its floor's states arrive. */
   show(states: SavedDocuments): void;
+  /** The next batch names the ends of these logs, although it builds on them anyway. */
+  dependOn(logs: readonly ReplicaId[]): void;
   /** They leave with the next edit. */
   addSections(sections: readonly Section[]): void;
 }
 
-export function erasurePortOf({ delivery, log, writeQueue }: Wiring): ErasurePort {
+export function erasurePortOf({ delivery, log, ownLog, writeQueue }: Wiring): ErasurePort {
   const { documents } = delivery;
   return {
     documents,
@@ -35,6 +37,7 @@ export function erasurePortOf({ delivery, log, writeQueue }: Wiring): ErasurePor
     save: () => documents.save(),
     hasStates: () => delivery.hasStates,
     show: states => void delivery.restoreStates({ states, later: [] }),
+    dependOn: logs => void ownLog.alsoNamed.push(...logs.flatMap(name => log.tailOf(name)?.id ?? [])),
     addSections: sections => sections.forEach(section => documents.addPending(section)),
     carry: (operations, encoded) => {
       if (typeof documents.applyCarried(operations) !== 'string') documents.addPending(encoded);

@@ -12,13 +12,15 @@ import type { BatchLog } from '../../sync/batch-log.ts';
 import { statesSection, type Batch, type Section } from '../../sync/batch.ts';
 import { span } from '../../sync/numbers.ts';
 import type { SavedDocuments } from '../documents/documents.ts';
+import { readKeptStates, withKeptStates, writeKeptStates, type KeptStates } from './state-logs.ts';
 
 /** Leaves room for the rest of a batch. */
 export const pieceBytes = 384 * 1024;
 
-export function inPieces(bytes: Uint8Array): Uint8Array[] {
-  const count = Math.ceil(bytes.length / pieceBytes);
-  return span(0, count).map(piece => bytes.subarray(piece * pieceBytes, (piece + 1) * pieceBytes));
+export function inPieces(bytes: Uint8Array, size = pieceBytes): Uint8Array[] {
+  return span(0, Math.ceil(bytes.length / size)).map(piece =>
+    bytes.subarray(piece * size, (piece + 1) * size),
+  );
 }
 
 /** `clock`: the logs that have grown above the floor. `states` include all of those batches. */
@@ -26,6 +28,7 @@ export function encodeStates(
   floor: DocumentId,
   clock: ReadonlyVectorClock,
   states: SavedDocuments,
+  kept: readonly KeptStates[] = [],
 ): Section[] {
   const writer = new Writer().varUint(clock.size);
   for (const [name, count] of clock) writer.id(name).varUint(count);
@@ -33,6 +36,7 @@ export function encodeStates(
     writer.varUint(saved.size);
     for (const [documentId, bytes] of saved) writer.id(documentId).varBytes(bytes);
   }
+  writeKeptStates(writer, kept);
   return inPieces(writer.finish()).map((bytes, piece, { length }) => ({
     documentId: floor,
     kind: statesSection,
@@ -60,11 +64,12 @@ export function statesIn(batch: Batch, log: BatchLog): (PublishedStates | 'lacki
 export const hasStates = (batch: Batch, floor: Floor): boolean => piecesIn(batch, floor).length > 0;
 
 /** The first publication in these batches, which is the one of all documents. Undefined unless it is whole. */
-export function statesPublishedIn(batches: readonly Batch[], floor: Floor): SavedDocuments | undefined {
+export function firstPublicationIn(batches: readonly Batch[], floor: Floor) {
   const own = batches.filter(({ replicaId }) => replicaId === batches[0]?.replicaId);
   const found = own.flatMap(batch => piecesIn(batch, floor));
+  if (found.length < (found[0]?.pieces ?? 1)) return undefined;
   const read = decode(concatBytes(...found.slice(0, found[0]?.pieces).map(({ bytes }) => bytes)), readStates);
-  return read.ok ? read.value.states : undefined;
+  return read.ok ? read.value : undefined;
 }
 
 interface Piece {
@@ -95,13 +100,15 @@ function assemble(last: Batch, found: Piece[], count: number, log: BatchLog): Re
   }
   const read = decode(concatBytes(...found.slice(-count).map(({ bytes }) => bytes)), readStates);
   if (!read.ok) return 'malformed';
-  const { grown, states } = read.value;
+  const { grown, kept } = read.value;
   const from = log.firstBeyond(grown);
   if (from < log.delivered.heldFrom) return 'lacking';
   const later = span(from, log.delivered.length)
     .map(logIndex => log.delivered.at(logIndex) as Batch)
     .filter(({ replicaId, sequence }) => sequence >= (grown.get(replicaId) ?? 0));
-  return { states, later };
+  // Only a first publication keeps states, and all batches come later than that.
+  const states = withKeptStates(read.value.states, kept, name => later.filter(one => one.replicaId === name));
+  return states === undefined ? 'malformed' : { states, later };
 }
 
 function readStates(reader: Reader) {
@@ -109,5 +116,6 @@ function readStates(reader: Reader) {
     new Map(readSome(reader, most, () => [reader.id(idBytes) as Key, read()] as const));
   const grown = readMap<ReplicaId, number>(clockEntriesMax, () => reader.varUint(counterMax));
   const readSaved = () => readMap<DocumentId, Uint8Array>(reader.left, () => reader.varBytes(reader.left));
-  return { grown, states: { texts: readSaved(), documents: readSaved() } };
+  const states = { texts: readSaved(), documents: readSaved() };
+  return { grown, states, kept: reader.left > 0 ? readKeptStates(reader) : [] };
 }

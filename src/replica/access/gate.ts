@@ -384,7 +384,8 @@ export class Gate {
   note(batch: Batch): void {
     if (batch.body.type === 'operations') {
       for (const { kind, documentId } of batch.body.sections)
-        if (kind === statesSection && !this.isErased(batch)) this.#floors.notePublication(documentId, batch);
+        if (kind === statesSection && (documentId as string) !== batch.replicaId && !this.isErased(batch))
+          this.#floors.notePublication(documentId, batch);
       return;
     }
     if (batch.body.type === 'certificate') {

@@ -15,6 +15,7 @@ test('an index of more logs than fit into 16 bits is written and read back', () 
   copy.read(
     new Reader(writer.finish()),
     index.logs.map(log => ({ ...log, count: 1 })),
+    0,
   );
   expect(names.map((_, logIndex) => copy.at(logIndex))).toMatchObject(
     names.map(replicaId => ({ replicaId, length: 640 })),

@@ -39,6 +39,8 @@ export interface OwnBatchesContext {
   readonly documents: Pick<Documents, 'hasPending' | 'drainPending'>;
   /** Records to write, before any edit. The one that is written is removed. */
   readonly records: RecordBody[];
+  /** Further dependencies. They are removed too. */
+  readonly alsoNamed?: BatchId[];
 }
 
 /** The text that a batch edits, if it does nothing else. */
@@ -68,7 +70,7 @@ export function closeBatch(context: OwnBatchesContext): Batch | undefined {
   if (tail !== undefined && !documents.hasPending && records.length === 0) return undefined;
   const closed = config.goesOnFrom === undefined ? undefined : log.tailOf(config.goesOnFrom)?.id;
   const closure = tail === undefined && closed !== undefined ? { closes: closed } : {};
-  const frontier = log.dependenciesFor(name);
+  const frontier = [...(context.alsoNamed?.splice(0) ?? []), ...log.dependenciesFor(name)];
   // Others may have built on it. We name it all the same: then everyone who has the closing batch has the
   // closed log.
   const dependencies = [

@@ -48,6 +48,8 @@ export class OwnLog {
   readonly recovery: Recovery;
   /** Records that no batch holds yet. */
   readonly records: RecordBody[] = [];
+  /** Dependencies of the next batch beside the frontier. */
+  readonly alsoNamed: BatchId[] = [];
   /** Its clock name: ours, or that of our branch if a copy of our profile writes it too. */
   #name: ReplicaId;
   /**
@@ -106,11 +108,11 @@ export class OwnLog {
   appendPending(): void {
     const { config, log, writeQueue, hybridClock, output } = this.#context;
     if (config.gate?.isReader === true) return;
-    const { records } = this;
+    const { records, alsoNamed } = this;
     const follows = records.length === 0 && writeQueue.canFollow(config.clock.monotonicMs());
     if ((writeQueue.ownUnstored > 0 && !follows) || this.recovery.isRecovering || !this.#hasRoom) return;
     const documents = this.#context.documents();
-    const batch = closeBatch({ config, log, name: this.#name, hybridClock, documents, records });
+    const batch = closeBatch({ config, log, name: this.#name, hybridClock, documents, records, alsoNamed });
     if (batch === undefined) return;
     const { id: batchId, sequence, dependencies } = batch;
     const joins = dependencies.length === batchDependenciesMax ? ({ joins: true } as const) : {};

@@ -1,33 +1,53 @@
 /** Erasing history in the club, and where a deleted word may be afterwards. */
 import { MailboxService } from '../../space/services/mailbox.ts';
 import { decodeBackup } from '../../sync/backup.ts';
-import { isPack, signatureBytes } from '../../sync/batch.ts';
+import { isPack, signatureBytes, decodeBatch, statesSection } from '../../sync/batch.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { decodePack } from '../../sync/packs/pack.ts';
 import { must } from '../checker.ts';
 import { VirtualDevice } from './device.ts';
 import type { Member } from './member.ts';
 import type { VirtualWorld } from './world.ts';
+import { Floor } from '../../sync/access/floor.ts';
+import { firstPublicationIn } from '../../replica/access/floor-states.ts';
+import { withKeptStates } from '../../replica/access/state-logs.ts';
 
 /**
  * The header of a mailbox upload: the voucher that names its device, and the simulator's authentication tag.
  */
 const partHeadBytes = 32 + 2 * signatureBytes;
 
+/** With packs inflated, and with those states of state logs to which a publication among the items has the keys. */
 function decoded(items: readonly (Uint8Array | undefined)[]): string {
-  return items
-    .flatMap(item => {
-      const pack = item && isPack(item) ? decodePack(nobleCrypto, item) : undefined;
-      return pack?.ok === true ? pack.value.map(({ bytes }) => bytes) : [item];
-    })
-    .map(bytes => new TextDecoder('latin1').decode(bytes))
-    .join();
+  const all = items.flatMap(item => {
+    const pack = item && isPack(item) ? decodePack(nobleCrypto, item) : undefined;
+    return pack?.ok === true ? pack.value.map(({ bytes }) => bytes) : (item ?? []);
+  });
+  return [...all, ...keptStatesIn(all)].map(bytes => new TextDecoder('latin1').decode(bytes)).join();
+}
+
+function keptStatesIn(items: readonly Uint8Array[]): Uint8Array[] {
+  const found = items.map(bytes => decodeBatch(nobleCrypto, bytes)).flatMap(one => (one.ok ? one.value : []));
+  const batches = [...new Map(found.map(one => [one.id, one])).values()].sort(
+    (a, b) => a.sequence - b.sequence,
+  );
+  return batches.flatMap(({ body }, at) =>
+    (body.type === 'operations' ? body.sections : []).flatMap(({ kind, documentId: hash }) => {
+      const floor = new Floor(hash, { logs: [], forked: [], stateLogs: [] });
+      const { kept = [] } = (kind === statesSection && firstPublicationIn(batches.slice(at), floor)) || {};
+      const none = { texts: new Map(), documents: new Map() };
+      const states =
+        withKeptStates(none, kept, name => batches.filter(one => one.replicaId === name)) ?? none;
+      return [...states.texts.values(), ...states.documents.values()] as Uint8Array[];
+    }),
+  );
 }
 
 /** Every record of its store, with packs inflated. */
 export async function diskOf({ store }: VirtualDevice): Promise<string> {
   const records = Object.values(store.rows).flatMap(rows => [...rows.values()].map(({ record }) => record));
-  return decoded([...records, ...(await store.readPacks(await store.packKeys()))]);
+  const singles = (await store.load()).batches.map(({ bytes }) => bytes);
+  return decoded([...records, ...singles, ...(await store.readPacks(await store.packKeys()))]);
 }
 
 /** Every part on the host, or those that these devices have uploaded. */

@@ -10,7 +10,7 @@ import type { Announcement } from '../../services/mailbox/announcements.ts';
 import { Exchange } from '../../services/mailbox/exchange.ts';
 import { fileMailboxKeysOf, mailboxKeysOf, type MailboxKeys } from '../../services/mailbox/keys.ts';
 import type { Request } from '../../services/mailbox/messages.ts';
-import type { MailboxFailure, MailboxPorts, Steps } from '../../services/mailbox/ports.ts';
+import type { MailboxFailure, MailboxPorts, Steps, Reply } from '../../services/mailbox/ports.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { within } from '../until.ts';
 import type { MailboxContext } from './context.ts';
@@ -313,8 +313,13 @@ export class KeyExchange {
     jobs.signal.throwIfAborted();
     const uploadKey = (name: string) => notes.uploadKey(name);
     const keepers = new Keepers(runtime, uploadKey);
-    const send = (request: Request) =>
-      connection.request(connection.server, request, jobs.signal).finally(() => jobs.signal.throwIfAborted());
+    // The device may go offline in the middle of a round.
+    const send = (request: Request): Promise<Reply> =>
+      replica.isOnline
+        ? connection
+            .request(connection.server, request, jobs.signal)
+            .finally(() => jobs.signal.throwIfAborted())
+        : Promise.resolve({ type: 'refused', reason: 'unreachable' });
     const ports = portsOf(runtime, {
       ...adapter,
       request: request => keepers.request(request, send),

@@ -7,10 +7,8 @@ import { mvRegisterKind, registerKind, treeKind } from '../../crdt/document/kind
 import { pathOf } from '../../crdt/document/messages.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
-import { hasStates, statesPublishedIn } from '../../replica/access/floor-states.ts';
 import { containerAt } from '../../replica/documents/erased-names.ts';
 import type { Floor } from '../../sync/access/floor.ts';
-import type { Batch } from '../../sync/batch.ts';
 import { blankYjs, yjsEntriesOf } from '../erasure/blank-yjs.ts';
 import { isSame } from '../erasure/contents.ts';
 import type { Described } from '../erasure/described.ts';
@@ -20,6 +18,7 @@ import { LogReader } from '../reading/log-reader.ts';
 import { inSlices } from '../runtime/in-slices.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { copyOf } from './states.ts';
+import { firstStatesOf } from './published.ts';
 
 /** What is only hidden, such as the trash, is found by `Survey.hidesMoreThan`. */
 export async function hasDeletionsAbove(floor: Floor, space: Described, { replica, platform }: SpaceRuntime) {
@@ -30,10 +29,11 @@ export async function hasDeletionsAbove(floor: Floor, space: Described, { replic
     pathsOf(space.kindOf(id)).findLast(one => isBelow(path, one.path))?.role !== 'bookkeeping';
   /** Each value that was written above the floor: a test of whether it had one at the floor. */
   const writes = new Map<string, (first: Described['documents']) => boolean>();
-  const publications: Batch[] = [];
-  for await (const some of new LogReader(replica).stream(log.firstBeyond(floor.clock), log.delivered.length))
-    for (const { batch } of some.filter(one => !floor.covers(one.batch))) {
-      if (hasStates(batch, floor)) publications.push(batch);
+  for await (const some of new LogReader(replica).stream(
+    log.firstBeyond(floor.editsFrom),
+    log.delivered.length,
+  ))
+    for (const { batch } of some.filter(one => !floor.covers(one.batch)))
       for (const change of changesIn(batch)) {
         const id = change.carried.documentId;
         if (change.type === 'text' && change.ops.some(({ type }) => type === 'delete')) return true;
@@ -53,8 +53,7 @@ export async function hasDeletionsAbove(floor: Floor, space: Described, { replic
             });
           }
       }
-    }
-  const states = statesPublishedIn(publications, floor);
+  const states = await firstStatesOf(replica, floor);
   if (states === undefined) return true;
   const first = await inSlices(platform, copyOf({ ...states, texts: new Map() }, replica.replicaId));
   // Yjs deletes inside its updates.

@@ -22,6 +22,10 @@ import { until } from '../until.ts';
 import { hasDeletionsAbove } from './deletions.ts';
 import { publishedKey, readOmissions, writeOmissions, type Omissions } from './omissions.ts';
 import { copyOf, Survey } from './states.ts';
+import { firstPublicationOf, writeStateLog } from './published.ts';
+import { divideStates, type KeptStates } from '../../replica/access/state-logs.ts';
+import type { SavedDocuments } from '../../replica/documents/documents.ts';
+import { longLogBatches } from '../../replica/history/history.ts';
 
 /** A record holds these. */
 const idsAtOnce = 8192;
@@ -80,7 +84,7 @@ export class Publisher {
     const ranges: [from: number, to: number][] = [];
     if (this.#search?.floor !== floor) {
       const recordIndex = log.delivered.logIndexOf(record.id, record) ?? 0;
-      ranges.push([log.firstBeyond(floor.clock), recordIndex]);
+      ranges.push([log.firstBeyond(floor.editsFrom), recordIndex]);
       this.#search = { floor, to: Math.max(recordIndex, log.delivered.heldFrom), ids: new Set() };
     }
     const search = this.#search;
@@ -138,7 +142,7 @@ export class Publisher {
     }
     const saved = replica.erasurePort.save();
     const clock = new Map(replica.clock);
-    const fields = floor?.fields ?? this.#floorFields();
+    const ends = this.#logEnds();
     const carried = floor ? [] : this.#recordsForReaders();
 
     const copy = await inSlices(platform, copyOf(saved, replica.replicaId));
@@ -148,16 +152,20 @@ export class Publisher {
     );
     // A state that readers refuse would leave them with nothing, and no writer would notice.
     await inSlices(platform, copyOf(states, replica.replicaId));
+    const { inline, kept } = floor ? { inline: states, kept: [] } : await this.#divide(states);
     this.#signal.throwIfAborted();
 
-    const encoded = encodeFloor(fields);
-    const hash = floorHashOf(nobleCrypto, encoded);
+    const stateLogs = kept.map(({ name }) => name);
+    const logs = ends.logs.filter(({ name }) => !stateLogs.includes(name));
+    const encoded = encodeFloor({ ...ends, logs, stateLogs });
+    const hash = floor?.hash ?? floorHashOf(nobleCrypto, encoded);
+    replica.erasurePort.dependOn(stateLogs);
     for (const record of carried) driver.record(record);
     for (const [piece, bytes] of floor ? [] : inPieces(encoded).entries()) {
       const pieces = inPieces(encoded).length;
       driver.record(encodeRecord({ type: 'floor', ...this.#signature, floor: hash, piece, pieces, bytes }));
     }
-    const sections = encodeStates(hash, floor ? grownAbove(floor, clock) : new Map(), states);
+    const sections = encodeStates(hash, floor ? grownAbove(floor, clock) : new Map(), inline, kept);
     replica.automatically(() => {
       replica.erasurePort.addSections(sections);
       // These come last, so that a crash in between leaves the states due.
@@ -167,7 +175,23 @@ export class Publisher {
     return sections.reduce((sum, { operations }) => sum + operations.length, 0);
   }
 
-  #floorFields(): FloorFields {
+  /** For a new floor. Above floors that were made apart, it must cover every log. */
+  async #divide(states: SavedDocuments): Promise<{ inline: SavedDocuments; kept: KeptStates[] }> {
+    const { keys, platform } = this.#runtime;
+    const { floor } = this.#gate;
+    const logBytesMin = 16 * (platform.disk.longLogBatches ?? longLogBatches);
+    const keepsLogs = floor !== undefined && !this.#gate.isSplit(this.#replica.batchLog);
+    const earlier = (keepsLogs ? await firstPublicationOf(this.#replica, floor) : undefined)?.kept ?? [];
+    const {
+      states: inline,
+      kept,
+      added,
+    } = await inSlices(platform, divideStates(states, earlier, keys.storage, logBytesMin));
+    if (added === undefined) return { inline, kept };
+    return { inline, kept: [...kept, { ...added, name: await writeStateLog(this.#runtime, added.content) }] };
+  }
+
+  #logEnds(): Omit<FloorFields, 'stateLogs'> {
     const replica = this.#replica;
     const { batchLog: log } = replica;
     const logs = [...log.clock].map(([name, count]) => {

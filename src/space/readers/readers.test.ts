@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { utf8 } from '../../base/bytes.ts';
+import { toHex, utf8 } from '../../base/bytes.ts';
 import type { DeviceId, DocumentId } from '../../base/ids.ts';
 import { isDescribed } from '../../base/stored-keys.ts';
 import { replyOf } from '../../guests/members/guest-requests.ts';
@@ -314,5 +314,53 @@ test('[READER3] a late write to a removed key of a node loses for a reader too',
     treeOf(bo).set(node, 'zebra1z', 3);
     await world.sleep(30_000);
     expect(treeOf(rita).get(node, 'zebra1z')).toBe(3);
+  }),
+);
+
+test.each([1024, 8])('[READER11] a raised floor publishes only what has changed (units of %i)', unit =>
+  story(async (committee, world) => {
+    world.longLogBatches = unit;
+    const ana = await committee.join('Ana');
+    const bo = await committee.join('Bo', ana.space.link);
+    await committee.keepOnly(ana, bo);
+    const textOf = ({ space }: Person, n: number) => space.document(`page ${String(n)}`).text('body');
+    const words = Array.from({ length: 40 }, committee.word);
+    for (const [n, word] of words.entries())
+      textOf(ana, n).insert(0, `${word} ${toHex(world.system.randomBytes(2500))}`);
+    const link = ana.space.locks.link('read');
+    await world.sleep(10_000);
+    const first = await committee.join('First', link);
+    const bytesOf = ({ space }: Person) => {
+      const { batchLog } = space.runtime.replica;
+      return batchLog.delivered.replayCost * 400;
+    };
+    let uploaded = 0;
+    world.host.intercept = (request, _, serve) => {
+      if (request.type === 'put') uploaded += request.bytes.length;
+      return serve();
+    };
+    for (const [n, writer] of [ana, bo, ana].entries()) {
+      const [before, floor] = [bytesOf(ana), ana.space.runtime.replica.gate?.floor];
+      textOf(writer, n).delete(0, words[n]!.length);
+      writer.space.locks.link('read');
+      await world.sleep(20_000);
+      expect(ana.space.runtime.replica.gate?.floor).not.toBe(floor);
+      expect(bytesOf(ana) - before).toBeLessThan(25_000);
+    }
+    // Once, the parts at the ends of the state log. All documents take 200 kB.
+    expect(uploaded).toBeLessThan(200_000);
+    const shown = (person: Person) => words.map((_, n) => textOf(person, n).toString());
+    const expected = shown(ana);
+    expect(shown(first)).toEqual(expected);
+    for (const one of [ana, bo, first]) await one.space.close();
+    // From the mailbox alone, and then from another reader.
+    const late = await committee.join('Late', link);
+    const last = await committee.join('Last', link, {});
+    expect([shown(late), shown(last)]).toEqual([expected, expected]);
+    expect(late.space.status.synced).toBe(true);
+    const found = await committee.foundBy(late);
+    expect(words.filter(word => found.includes(word))).toEqual(words.slice(3));
+    await late.space.close();
+    expect(shown(await committee.open(late.device))).toEqual(expected);
   }),
 );

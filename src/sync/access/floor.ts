@@ -26,6 +26,8 @@ export interface FloorFields {
   readonly logs: readonly FloorLog[];
   /** The authors whose logs have forked. Readers get none of their batches. */
   readonly forked: readonly ReplicaId[];
+  /** The logs of readers' states that it leaves uncovered, although they are older. */
+  readonly stateLogs: readonly ReplicaId[];
 }
 
 export class Floor {
@@ -33,6 +35,8 @@ export class Floor {
   readonly hash: DocumentId;
   readonly fields: FloorFields;
   readonly clock: ReadonlyVectorClock;
+  /** The same with all of the state logs: what lies beyond it was written since. */
+  readonly editsFrom: ReadonlyVectorClock;
   /** How many batches lie below it. */
   readonly size: number;
   /**
@@ -46,6 +50,7 @@ export class Floor {
     this.hash = hash;
     this.fields = fields;
     this.clock = new Map(fields.logs.map(({ name, count }) => [name, count]));
+    this.editsFrom = new Map([...this.clock, ...fields.stateLogs.map(name => [name, Infinity] as const)]);
     this.size = fields.logs.reduce((sum, { count }) => sum + count, 0);
     this.ids = new Set(fields.logs.map(({ id }) => id));
     this.#forked = new Set(fields.forked);
@@ -59,12 +64,14 @@ export class Floor {
 export const floorHashOf = (crypto: Crypto, bytes: Uint8Array): DocumentId =>
   toHex(crypto.hashParts('peerloom/floor', [bytes]).subarray(0, idBytes)) as DocumentId;
 
-export function encodeFloor({ logs, forked }: FloorFields): Uint8Array {
+export function encodeFloor({ logs, forked, stateLogs }: FloorFields): Uint8Array {
   const writer = new Writer().byte(1).varUint(logs.length);
   for (const { name, count, id, nextCounter, deviceKey, isHead } of logs)
     writer.id(name).varUint(count).id(id).varUint(nextCounter).bytes(deviceKey).byte(Number(isHead));
-  writer.varUint(forked.length);
-  for (const author of forked) writer.id(author);
+  for (const names of [forked, stateLogs]) {
+    writer.varUint(names.length);
+    for (const name of names) writer.id(name);
+  }
   return writer.finish();
 }
 
@@ -81,8 +88,8 @@ function decodeFloor(bytes: Uint8Array): FloorFields | undefined {
       isHead: reader.varUint(1) === 1,
     }));
     if (new Set(logs.map(({ name }) => name)).size < logs.length) reader.fail('repeated logs');
-    const forked = readSome(reader, clockEntriesMax, () => reader.id(idBytes) as ReplicaId);
-    return { logs, forked };
+    const readNames = () => readSome(reader, clockEntriesMax, () => reader.id(idBytes) as ReplicaId);
+    return { logs, forked: readNames(), stateLogs: reader.left > 0 ? readNames() : [] };
   });
   return read.ok ? read.value : undefined;
 }

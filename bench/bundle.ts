@@ -4,8 +4,9 @@
  */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { build, type Rolldown } from 'vite';
+import { build, preview, type InlineConfig, type Rolldown } from 'vite';
 import { ROOT } from './report.ts';
+import { freePort } from '../scripts/test/free-port.ts';
 
 /** With `PEERLOOM_BUILT=1`, the build that is there is measured. */
 export async function buildApp(): Promise<void> {
@@ -34,4 +35,26 @@ export async function bundle(entry: string, name: string, minify = false): Promi
     },
   })) as Rolldown.RolldownOutput;
   return join(outDir, built.output[0].fileName);
+}
+
+/** Builds the `index.html` in `root`, and serves it. `name`: as for `bundle`. */
+export async function servePages(root: string, name: string) {
+  const port = await freePort();
+  const config: InlineConfig = {
+    configFile: false,
+    logLevel: 'error',
+    root,
+    // Two copies of Yjs do not mix.
+    resolve: { dedupe: ['yjs'] },
+    worker: { format: 'es' },
+    build: {
+      target: 'es2022',
+      outDir: join(ROOT, 'bench', 'node_modules', '.cache', name),
+      emptyOutDir: true,
+    },
+    preview: { host: '127.0.0.1', port, strictPort: true, headers: { 'Cache-Control': 'max-age=3600' } },
+  };
+  await build(config);
+  const server = await preview(config);
+  return { url: `http://127.0.0.1:${port}/`, close: () => server.close() };
 }

@@ -4,7 +4,6 @@
  */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { build, preview, type InlineConfig } from 'vite';
 import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs';
 import { Writer } from '../../src/base/codec.ts';
 import { Device } from '../age/device.ts';
@@ -20,7 +19,7 @@ import {
   type Row,
   type Target,
 } from '../report.ts';
-import { freePort } from '../../scripts/test/free-port.ts';
+import { servePages } from '../bundle.ts';
 
 const { values } = parseArgs({
   options: {
@@ -124,29 +123,13 @@ async function measure(url: string, perUpdate: number): Promise<{ rows: Row[]; t
 }
 
 warnWhenBusy();
-const port = await freePort();
-const config: InlineConfig = {
-  configFile: false,
-  logLevel: 'error',
-  root: join(ROOT, 'bench', 'yjs', 'pages'),
-  // Two copies of Yjs do not mix.
-  resolve: { dedupe: ['yjs'] },
-  worker: { format: 'es' },
-  build: {
-    target: 'es2022',
-    outDir: join(ROOT, 'bench', 'node_modules', '.cache', 'yjs'),
-    emptyOutDir: true,
-  },
-  preview: { host: '127.0.0.1', port, strictPort: true, headers: { 'Cache-Control': 'max-age=3600' } },
-};
-await build(config);
-const pages = await preview(config);
+const { url, close } = await servePages(join(ROOT, 'bench', 'yjs', 'pages'), 'yjs');
 const results = [];
 try {
   for (const perUpdate of values['per-update'].split(','))
-    results.push(await measure(`http://127.0.0.1:${port}/`, wholeOption('per-update', perUpdate)));
+    results.push(await measure(url, wholeOption('per-update', perUpdate)));
 } finally {
-  await pages.close();
+  await close();
 }
 conclude(
   { suite: 'yjs', rows: results.flatMap(({ rows }) => rows), targets: results.map(({ target }) => target) },

@@ -1,6 +1,6 @@
 /** Writes a state log, and reads back what was first published for a floor (READER11). */
 import { replicaIdOf, type DocumentId, type ReplicaId } from '../../base/ids.ts';
-import { tabIndexMax } from '../../base/limits.ts';
+import { tabIndexMax, transferBytesTarget } from '../../base/limits.ts';
 import { firstPublicationIn, hasStates, inPieces } from '../../replica/access/floor-states.ts';
 import { withKeptStates } from '../../replica/access/state-logs.ts';
 import type { Replica } from '../../replica/replica.ts';
@@ -19,9 +19,6 @@ import { LogReader } from '../reading/log-reader.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
 
-/** A mailbox part that has one of them has little else, so it outlasts the floor. */
-const pieceBytes = 56 * 1024;
-
 /** Resolves with its name, once the disk has it. No tab has its tab index. */
 export async function writeStateLog(runtime: SpaceRuntime, content: Uint8Array): Promise<ReplicaId> {
   const { driver, jobs, keys, platform, replica, spaceId } = runtime;
@@ -29,6 +26,10 @@ export async function writeStateLog(runtime: SpaceRuntime, content: Uint8Array):
   const { device, clock, random } = platform;
   const incarnation = gate?.pick(random.below(2 ** 30)) ?? 0;
   const replicaId = replicaIdOf(crypto, device.deviceKey, spaceId, tabIndexMax, incarnation);
+  // Each fills a mailbox part, which then has no batch that a later floor covers.
+  const pieceBytes = Math.ceil(
+    content.length / Math.max(1, Math.floor(content.length / transferBytesTarget)),
+  );
   const bodies = inPieces(content, pieceBytes).map(operations => {
     const section = {
       documentId: replicaId as string as DocumentId,

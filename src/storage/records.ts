@@ -120,7 +120,7 @@ function decodeHead(replicaId: ReplicaId, value: Uint8Array): Head | undefined {
 export function encodeSnapshot({ clock, state }: Snapshot): Uint8Array<ArrayBuffer> {
   const writer = new Writer().varUint(clock.size);
   for (const [replicaId, count] of clock) writer.id(replicaId).varUint(count);
-  return writer.bytes(state).finish();
+  return concatBytes(writer.finish(), state);
 }
 function decodeSnapshot(value: Uint8Array): Snapshot | undefined {
   const decoded = decode(value, (reader): Snapshot => {

@@ -305,7 +305,12 @@ export class Container {
 
   /** By key in code units, then by kind. Everything is written in this order. */
   *sortedChildren(): IterableIterator<Container> {
-    for (const key of [...this.children.keys()].sort()) for (const child of this.under(key)) yield child;
+    const { children } = this;
+    for (const key of [...children.keys()].sort()) {
+      const named = children.get(key);
+      if (named instanceof Container) yield named;
+      else yield* this.under(key);
+    }
   }
 }
 

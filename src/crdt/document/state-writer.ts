@@ -7,6 +7,7 @@ import { RunsWriter } from './columns.ts';
 import type { Container } from './container.ts';
 import { leafKind } from './kinds.ts';
 import type { StoredRows } from './stored-rows.ts';
+import { concatBytes } from '../../base/bytes.ts';
 
 /** About a millisecond's worth. */
 const rowsAtOnce = 256;
@@ -110,10 +111,11 @@ export class StateWriter {
       this.#liveCounters,
       this.#unreadSizes,
       this.#unread,
-      this.#values,
     ];
-    writer.varUint(this.#count);
-    for (const column of columns) writer.bytes(column.finish());
-    return writer.finish();
+    return concatBytes(
+      writer.varUint(this.#count).finish(),
+      ...columns.map(one => one.finish()),
+      this.#values.piece(),
+    );
   }
 }

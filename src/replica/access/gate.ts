@@ -151,9 +151,13 @@ export class Gate {
   isWithheld(batch: Numbered, log: Pick<BatchLog, 'forked' | 'clock'>): boolean {
     if (!this.hidesPast) return false;
     const isClosing = batch.sequence < (this.closingAt?.get(batch.replicaId) ?? 0);
-    return (
-      isClosing || this.floor?.covers(batch) !== false || log.forked.has(batch.replicaId) || this.isSplit(log)
-    );
+    if (isClosing || this.floor?.covers(batch) !== false) return true;
+    return log.forked.has(batch.replicaId) || this.isRemoved(batch.replicaId) || this.isSplit(log);
+  }
+  /** Some of its batches may count. Their proof is then the rest of their pack, which readers must not get (PACK2). */
+  isRemoved(replicaId: ReplicaId): boolean {
+    const { device = this.#device } = this.#authors.get(replicaId) ?? {};
+    return device !== this.#device && !this.#access.writers.has(device);
   }
   /** Floors were made apart. Readers get nothing until a further one covers them (READER8). */
   isSplit({ clock }: Pick<BatchLog, 'clock'>): boolean {

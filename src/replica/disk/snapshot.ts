@@ -47,9 +47,12 @@ export function encodeSpaceState(state: SpaceState): Uint8Array {
   for (const id of frontier) writer.id(id);
   writeHybridTime(writer, stamp);
   writer.varUint(0);
+  // Or the writer would grow in steps, and copy megabytes each time.
+  const all = [...documents.texts.values(), ...documents.documents.values()];
+  writer.reserve(all.reduce((sum, { length }) => sum + length + 24, 16));
   for (const saved of [documents.texts, documents.documents]) {
     writer.varUint(saved.size);
     for (const [documentId, bytes] of saved) writer.id(documentId).varBytes(bytes);
   }
-  return writer.finish();
+  return writer.piece();
 }

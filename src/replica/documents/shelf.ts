@@ -15,7 +15,6 @@ export interface ShelfCodec<Value> {
 
 export class Shelf<Value extends object> {
   readonly #codec: ShelfCodec<Value>;
-  readonly #ids = new Set<DocumentId>();
   readonly #decoded = new Map<DocumentId, Value>();
   /** What has not changed since it was last saved. */
   readonly #saved = new Map<DocumentId, Uint8Array>();
@@ -30,10 +29,10 @@ export class Shelf<Value extends object> {
 
   /** Those that were restored, requested or edited. */
   ids(): Iterable<DocumentId> {
-    return this.#ids.keys();
+    return new Set([...this.#saved.keys(), ...this.#decoded.keys()]);
   }
   has(id: DocumentId): boolean {
-    return this.#ids.has(id);
+    return this.#saved.has(id) || this.#decoded.has(id);
   }
   /** Undefined if it has changed since. */
   savedOf(id: DocumentId): Uint8Array | undefined {
@@ -48,7 +47,6 @@ export class Shelf<Value extends object> {
     const bytes = this.#saved.get(id);
     const value = this.#released.get(id)?.deref() ?? (bytes ? this.#codec.open(bytes) : this.#codec.create());
     this.#released.delete(id);
-    this.#ids.add(id);
     this.#decoded.set(id, value);
     return value;
   }
@@ -61,7 +59,6 @@ export class Shelf<Value extends object> {
   }
 
   restore(id: DocumentId, bytes: Uint8Array, value?: Value): void {
-    this.#ids.add(id);
     this.#saved.set(id, bytes);
     if (value !== undefined) this.#decoded.set(id, value);
   }
@@ -77,7 +74,7 @@ export class Shelf<Value extends object> {
   }
 
   get isSaved(): boolean {
-    return this.#saved.size === this.#ids.size;
+    return this.#decoded.keys().every(id => this.#saved.has(id));
   }
   /** One pass over what has changed. A value that is edited between two steps stays unsaved. */
   *saveInSteps(): Generator<void, void> {

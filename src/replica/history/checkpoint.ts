@@ -16,6 +16,7 @@ import type { BatchIndex } from './batch-index.ts';
 import { noForks, readForks, writeForks } from './checkpoint-forks.ts';
 import { checkpointVersion } from './history.ts';
 import type { Segments } from './segments.ts';
+import { concatBytes } from '../../base/bytes.ts';
 
 /** The key of the segments among the caches. No document has this id. */
 const segmentsCacheId = 'f'.repeat(32) as DocumentId;
@@ -98,7 +99,9 @@ export function encodeCheckpoint(state: SpaceState, extras: CheckpointExtras, lo
   const knownFrom = firstStored(extras, log);
   writeUnknown(writer, index, knownFrom, records);
   if (version === versionWithForks) writeForks(writer, log);
-  writer.varBytes(encodeSpaceState(state)).varUint(index.logs.length);
+  const encoded = encodeSpaceState(state);
+  const head = writer.varUint(encoded.length).finish();
+  writer.varUint(index.logs.length);
   for (const { replicaId, incarnation } of index.logs) writer.id(replicaId).varUint(incarnation);
   index.write(writer, knownFrom);
   writer.varUint(records.length);
@@ -108,7 +111,7 @@ export function encodeCheckpoint(state: SpaceState, extras: CheckpointExtras, lo
     .id(segmentsCacheId)
     .varBytes(segments.encode());
   for (const [documentId, bytes] of caches) writer.id(documentId).varBytes(bytes);
-  return writer.finish();
+  return concatBytes(head, encoded, writer.finish());
 }
 
 /**

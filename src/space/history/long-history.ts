@@ -43,6 +43,7 @@ import { countLacked, Scrubber } from './scrubber.ts';
 import { Sender } from './sender.ts';
 import { StoredLog } from './stored-log.ts';
 import { TransientFailure } from '../runtime/failures.ts';
+import { sizeUnit } from '../../replica/history/index-format.ts';
 
 /** Work that nobody waits for begins this long after opening, and after the last pack has come. */
 const backgroundAfterMs = 1500;
@@ -53,6 +54,8 @@ const backgroundAfterMs = 1500;
 const recalledForMs = 60_000;
 /** Memory holds at most this many of the latest batches for a search, which is about 80 MB. */
 const recalledBatchesMax = 131_072;
+/** Short, since one step may be a whole text or list. */
+const savingSliceMs = 5;
 /** How often documents that nobody uses may leave memory. */
 const releaseEveryMs = 60_000;
 const treeAfterMs = 5000;
@@ -174,7 +177,7 @@ export class LongHistory implements History {
 
     summary.tick(nowMs);
     log.dropCache();
-    if (delivered.heldFrom > this.#retainedFrom && log.lost.size === 0)
+    if (delivered.heldFrom > this.#recalledFrom && log.lost.size === 0)
       context.run('reading', () => this.#recall());
     if ((summary.building?.count ?? Infinity) < summary.count)
       context.run('building the tree', () => this.#buildTree());
@@ -209,7 +212,7 @@ export class LongHistory implements History {
   async #saveDocuments(): Promise<boolean> {
     const context = this.#context;
     await context.idle();
-    await inSlices(context.runtime.platform, this.port.documents.saveInSteps());
+    await inSlices(context.runtime.platform, this.port.documents.saveInSteps(), savingSliceMs);
     return false;
   }
 
@@ -314,6 +317,16 @@ export class LongHistory implements History {
     return Math.max(0, Math.min(this.#wanted.from, this.port.log.delivered.length - 4 * this.unit));
   }
 
+  /** What is read back unasked is the latest keystrokes, or as many bytes of larger batches. */
+  get #recalledFrom(): number {
+    const { log } = this.port;
+    const retained = this.#retainedFrom;
+    if (log.delivered.heldFrom <= retained) return retained;
+    let from = log.delivered.length;
+    for (let left = 4 * this.unit * sizeUnit; from > retained && left > 0;) left -= log.at(--from).length;
+    return Math.min(this.#wanted.from, from);
+  }
+
   trimMemory(): void {
     const { delivered } = this.port.log;
     const count = Math.min(this.summary.count, this.#retainedFrom, delivered.heldFrom + 32 * this.unit);
@@ -342,7 +355,7 @@ export class LongHistory implements History {
     return true;
   }
 
-  async #recall(from = this.#retainedFrom): Promise<boolean> {
+  async #recall(from = this.#recalledFrom): Promise<boolean> {
     const { delivered } = this.port.log;
     for (let to = delivered.heldFrom; to > from && this.#context.isOpen; to -= 2 * this.unit)
       delivered.putBack(await this.log.read(span(Math.max(from, to - 2 * this.unit), to)));

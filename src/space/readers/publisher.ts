@@ -56,10 +56,9 @@ export class Publisher {
   async findDue(floor: Floor, record: Batch, closesPast: boolean): Promise<Due | undefined> {
     const { platform, keys, spaceId } = this.#runtime;
     const { batchLog: log, erasurePort } = this.#replica;
-    const branches = [...log.forked.keys()].flatMap(author => log.branchesOf(author));
-    if (branches.some(({ name }) => (log.clock.get(name) ?? 0) > (floor.clock.get(name) ?? 0)))
-      return { type: 'floor' };
-    if (this.#gate.isSplit(log)) return { type: 'floor' };
+    const authors = [...grownAbove(floor, log.clock).keys()].map(name => log.authorOf(name));
+    const isWithheld = authors.some(author => log.forked.has(author) || this.#gate.isRemoved(author));
+    if (isWithheld || this.#gate.isSplit(log)) return { type: 'floor' };
     const index = this.#replica.document(floor.hash);
     if (!index.root.has(publishedKey)) return { type: closesPast ? 'floor' : 'first-states' };
     const ids = await this.#namedBelow(floor, record);

@@ -13,6 +13,8 @@ import { conflictType } from '../pages/conflicts.ts';
 import { opKey } from '../../crdt/context.ts';
 import { Described } from '../erasure/described.ts';
 import { story, type Committee, type Person } from './committee.testing.ts';
+import { encodePack } from '../../sync/packs/pack.ts';
+import { nobleCrypto } from '../../base/crypto.ts';
 
 const valuesOf = ({ space }: Person, id: string) => space.runtime.documents.valuesOf(id as DocumentId);
 const describedOf = ({ space: { runtime } }: Person) =>
@@ -364,3 +366,43 @@ test.each([1024, 8])('[READER11] a raised floor publishes only what has changed 
     expect(shown(await committee.open(late.device))).toEqual(expected);
   }),
 );
+
+test('[READER2] a removed member’s refused text reaches no reader, although it proves what counts', () =>
+  story(async (committee, world) => {
+    world.longLogBatches = 8;
+    const ana = await committee.join('Ana', undefined, {});
+    const [bo, eli] = [
+      await committee.join('Bo', ana.space.link, {}),
+      await committee.join('Eli', ana.space.link, {}),
+    ];
+    const type = async ({ space }: Person, ...words: string[]) => {
+      for (const word of words) {
+        space.page.insert(space.page.length, `${word} `);
+        await world.sleep(100);
+      }
+    };
+    const refused = Array.from({ length: 30 }, committee.word);
+    ana.space.network.setOnline(false);
+    await type(eli, 'I', 'object.');
+    await world.sleep(1000);
+    const objection = [...bo.space.runtime.replica.storedBeyond(ana.space.runtime.replica.clock)];
+    bo.space.network.setOnline(false);
+    await type(bo, 'Noted.');
+    await type(eli, ...refused);
+    const run = [...eli.space.runtime.replica.storedBeyond(ana.space.runtime.replica.clock)];
+    await eli.space.close();
+    await committee.keepOnly(ana, bo);
+    const link = ana.space.locks.link('read');
+    await world.sleep(5000);
+    // Ana has the objection only in one pack with the rest.
+    const { replica, driver } = ana.space.runtime;
+    expect(run.length).toBeGreaterThan(objection.length + 20);
+    driver.run(replica.ingest([encodePack(nobleCrypto, run).bytes]));
+    await world.sleep(2000);
+    for (const { space } of [ana, bo]) space.network.setOnline(true);
+    await world.sleep(30_000);
+    await bo.space.close();
+    const reader = await committee.join('Reader', link, {});
+    expect(reader.space.page.toString()).toBe('I object. Noted. ');
+    expect(await committee.foundBy(reader)).toEqual([]);
+  }));

@@ -1,11 +1,10 @@
 import type { Platform } from './platform.ts';
 
-const sliceMs = 30;
-
 /** Runs a long computation, which yields wherever it can be interrupted, without keeping a page from drawing. */
 export async function inSlices<Result>(
   { clock, scheduler }: Pick<Platform, 'clock' | 'scheduler'>,
   steps: Generator<void, Result>,
+  sliceMs = 30,
 ): Promise<Result> {
   let startMs = clock.monotonicMs();
   for (;;) {

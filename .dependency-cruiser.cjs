@@ -73,7 +73,7 @@ const APP_ORDER =
 // prettier-ignore
 const PACKAGES = {
   '@noble/(hashes|curves)': 'base/crypto sync app/import',
-  '@noble/ciphers': 'net/webrtc',
+  '@noble/ciphers': 'net/webrtc replica',
   'fflate': 'sync services/guest-links recording guests app',
   'simple-peer': 'net/(node-)?webrtc',
   'node-datachannel': 'net/node-webrtc /headless',

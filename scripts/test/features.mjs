@@ -76,6 +76,7 @@ export const FEATURES = [
   ['Web Push', 'signaling-server/push', 'signaling-server/push/ringer.test.ts'],
   ['vaults', 'app/vault', 'e2e/storage/vault.spec.ts › a vault is set up'],
   ['the always-on replica', 'headless', 'headless/copied.test.ts [PEER6]'],
+  ['documents decoded on first use', 'space/history', 'src/space/history/checkpoints.test.ts [PACK13]'],
   ['released data, packs and checkpoints', 'space/history', 'src/space/released.test.ts a7ae960a: a forked log'],
   ['checking a student’s node', 'toolkit/coursework', 'src/toolkit/coursework/check.test.ts gossip without retries'],
   ['checking logs and transactions', 'toolkit/coursework', 'src/toolkit/coursework/workloads/workloads.test.ts a store that aborts every write'],

@@ -16,7 +16,7 @@ const step = fc.record({
   author: fc.nat(2),
   editor: fc.nat(editorCount - 1),
   draws: fc.tuple(fc.nat(3), fc.nat(3), fc.nat(999), fc.nat(999)),
-  then: fc.constantFrom('nothing', 'nothing', 'reopens', 'reads'),
+  next: fc.constantFrom('nothing', 'nothing', 'reopens', 'reads'),
 });
 
 test('a document that is built on first use equals one that was never saved, also when new replicas write', () => {
@@ -24,13 +24,13 @@ test('a document that is built on first use equals one that was never saved, als
     fc.property(fc.array(step, { maxLength: 40 }), steps => {
       const authors = ['c', 'a', 'b'].map(name => new Document(contextOf(name)));
       let lazy = opened(authors[0]!);
-      for (const { author, editor, draws, then } of steps) {
+      for (const { author, editor, draws, next } of steps) {
         const writer = authors[author]!;
         const batch = writer.transact(() => editAt(writer, editor, draws));
         for (const other of batch ? [...authors, lazy] : []) expect(other.apply(batch!).ok).toBe(true);
         expect(encodeDocument(lazy)).toEqual(encodeDocument(writer));
-        if (then === 'reopens') lazy = opened(lazy);
-        if (then === 'reads') expect(viewOf(lazy.root)).toEqual(viewOf(writer.root));
+        if (next === 'reopens') lazy = opened(lazy);
+        if (next === 'reads') expect(viewOf(lazy.root)).toEqual(viewOf(writer.root));
       }
     }),
   );

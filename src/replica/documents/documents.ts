@@ -125,7 +125,6 @@ export class Documents {
         const text = this.#loadText(bytes);
         return text.ok ? text.value : fail(text.reason);
       },
-      // oxlint-disable-next-line require-yield
       *save(text) {
         return engine.saveText(text);
       },

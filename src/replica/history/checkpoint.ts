@@ -172,7 +172,9 @@ export function restoreCheckpoint(
 /** As `CheckpointExtras.packsOfBranches`. */
 export function packsOfBranchesIn(checkpoint: Uint8Array): string[] {
   let keys: string[] = [];
-  decode(checkpoint, reader => void (reader.byte() === versionWithForks && (keys = readKeys(reader))));
+  decode(checkpoint, reader => {
+    if (reader.byte() === versionWithForks) keys = readKeys(reader);
+  });
   return keys;
 }
 

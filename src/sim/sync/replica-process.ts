@@ -400,14 +400,7 @@ export class ReplicaProcess implements Process {
         this.#world.say(this.node.index, () => lineOf(effect.event));
         break;
       case 'own-log-elsewhere':
-        this.#reopen();
-        break;
       case 'snapshot-refuted':
-        must(
-          this.node.device.damaged || this.#world.forked,
-          'a snapshot says what its log says',
-          () => `node ${String(this.node.index)} opened from one that does not`,
-        );
         this.#reopen();
         break;
       case 'document-changed':

@@ -46,7 +46,9 @@ story('[PACK6] a short log opens from a checkpoint, with what has come since', a
 
 story('[PACK6] a few large batches get a checkpoint too, in a strict transaction', async (scene, ana) => {
   const durabilities: string[] = [];
-  ana.disk.onCommit = ({ snapshot, durability }) => void (snapshot && durabilities.push(durability));
+  ana.disk.onCommit = ({ snapshot, durability }) => {
+    if (snapshot) durabilities.push(durability);
+  };
   ana.append('x'.repeat(100_000));
   await scene.settle(5000);
   expect(durabilities).toEqual(['strict']);

@@ -255,9 +255,10 @@ export class LongHistory implements History {
   async search(ids?: readonly BatchId[]): Promise<void> {
     const { log } = this.port;
     const isOpen = (): boolean => this.#jobs?.context.isOpen !== false;
-    for (let left = ids; this.index.knownFrom > 0 && isOpen(); await this.#readOlder()) {
+    for (let left = ids; this.index.knownFrom > 0 && isOpen();) {
       left = left?.filter(id => !log.has(id) && !log.isWaiting(id));
       if (left?.length === 0) return;
+      await this.#readOlder();
     }
   }
   /** The latest first: a batch mostly builds on what its author has seen lately. */

@@ -96,8 +96,7 @@ function hasty(store: Store & PackReader): Store & PackReader {
 
 const keys = spaceKeysOf(nobleCrypto, new Uint8Array(32).fill(1));
 const page = firstPageIdOf(nobleCrypto, keys.spaceId);
-let skippedMs = 0;
-const clock = { monotonicMs: () => performance.now() + skippedMs, wallMs: () => Date.now() };
+const clock = { monotonicMs: () => performance.now(), wallMs: () => Date.now() };
 const shared = { keys, tabIndex: 0, crypto: nobleCrypto, documents: documentEngine, clock };
 /** Names of sessions; nobody dials here. */
 const [session, farSession] = ['5'.repeat(32), 'f'.repeat(32)];

@@ -19,8 +19,8 @@ const step = fc.record({
   next: fc.constantFrom('nothing', 'nothing', 'reopens', 'reads'),
 });
 
-test('a document that is built on first use equals one that was never saved, also when new replicas write', () => {
-  fc.assert(
+test('a document that is built on first use equals one that was never saved, also when new replicas write', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), steps => {
       const authors = ['c', 'a', 'b'].map(name => new Document(contextOf(name)));
       let lazy = opened(authors[0]!);

@@ -27,7 +27,7 @@ import type { Replica } from '../../replica/replica.ts';
 import type { Seams } from '../../replica/documents/seams.ts';
 import type { CommitResult } from '../../storage/store.ts';
 import { toHex } from '../../base/bytes.ts';
-import { must, type Ending } from '../checker.ts';
+import { type Ending } from '../checker.ts';
 import { Mirror } from './mirror.ts';
 import { Session } from '../network.ts';
 import type { Node, Process } from '../node.ts';

@@ -34,7 +34,8 @@ function keptStatesIn(items: readonly Uint8Array[]): Uint8Array[] {
   return batches.flatMap(({ body }, at) =>
     (body.type === 'operations' ? body.sections : []).flatMap(({ kind, documentId: hash }) => {
       const floor = new Floor(hash, { logs: [], forked: [], stateLogs: [] });
-      const { kept = [] } = (kind === statesSection && firstPublicationIn(batches.slice(at), floor)) || {};
+      const { kept = [] } =
+        (kind === statesSection ? firstPublicationIn(batches.slice(at), floor) : undefined) ?? {};
       const none = { texts: new Map(), documents: new Map() };
       const states =
         withKeptStates(none, kept, name => batches.filter(one => one.replicaId === name)) ?? none;

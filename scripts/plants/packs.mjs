@@ -1,6 +1,7 @@
 /** A bug to plant for each rule of src/space/history/SPEC.md (docs/adr/0010). */
 const history = file => `src/space/history/${file}.ts`;
 const SUMMARY = 'src/replica/history/summary.ts';
+const SHELF = 'src/replica/documents/shelf.ts';
 /** Each test starts its search at a seed that is known to find the bug. */
 const plant = (rule, name, fromSeed, says, file, ...edits) => ({
   rule,
@@ -77,6 +78,14 @@ export const packPlants = [
     'if (false)',
   ]),
   plant(
+    'PACK9',
+    'packs-taken-for-obsolete',
+    1,
+    'packs are deleted with the old signatures',
+    'src/sync/packs/key.ts',
+    ["key.startsWith('01')", "key.startsWith('0')"],
+  ),
+  plant(
     'PACK10',
     'backup-without-packs',
     1,
@@ -91,5 +100,28 @@ export const packPlants = [
     'the packs are never searched for an old dependency',
     history('long-history'),
     ['await log.readDisk(some.filter(logIndex => index.isUnknown(logIndex)));', ''],
+  ),
+  plant(
+    'PACK12',
+    'rounded-stamp-goes-back',
+    1,
+    'a rounded stamp ignores the earlier ones',
+    'src/replica/log/own-batches.ts',
+    [
+      'hybridClock.stamp(timeOf(body, log.lastOf(name), clock.wallMs()))',
+      '{ wallMs: Math.floor(timeOf(body, log.lastOf(name), clock.wallMs())), logical: 0 }',
+    ],
+  ),
+  plant('PACK13', 'undecoded-shown-empty', 1, 'a document that was not decoded yet is empty', SHELF, [
+    'bytes ? this.#codec.open(bytes)',
+    'false ? this.#codec.open(bytes)',
+  ]),
+  plant(
+    'PACK14',
+    'edited-counts-as-saved',
+    1,
+    'a checkpoint has a document as it was before an edit',
+    SHELF,
+    ['    this.#saved.delete(id);\n', ''],
   ),
 ];

@@ -10,6 +10,7 @@ import { must, violationOf, type Violation } from '../checker.ts';
 import type { VirtualDevice } from '../year/device.ts';
 import { batchesInPacks } from '../year/unpack.ts';
 import type { Tab } from './tab.ts';
+import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 
 const positionOf = (replicaId: string, sequence: number): string => `${replicaId} ${String(sequence)}`;
 
@@ -34,7 +35,12 @@ export class Ledger {
     const where = (): string => `on the disk of ${device.name}`;
     for (const { batchId, bytes } of batches) {
       const own = heads.some(head => head.batchId === batchId) && decodeBatch(nobleCrypto, bytes.slice());
-      if (own && own.ok) this.written.set(batchId, own.value);
+      if (own && own.ok) {
+        const { previous, stamp } = own.value;
+        const before = previous && this.written.get(previous);
+        must(!before || compareHybridTime(before.stamp, stamp) < 0, 'the stamps of a log rise', where);
+        this.written.set(batchId, own.value);
+      }
       const genuine = this.written.get(batchId)?.signature ?? new Uint8Array();
       must(equalBytes(genuine, bytes.subarray(-signatureBytes)), 'every stored signature is genuine', where);
       this.#noteStored(device, batchId);

@@ -40,7 +40,7 @@ const plants = [
   assertionIn('codes', 0, 'space/recovery/codes', 'async #writePointers(): Promise<void> {'),
   assertionIn('person', 0, 'space/recovery/person-sync', 'async #applyIfChanged(): Promise<void> {'),
   assertionIn('erasure', 13, 'space/erasure/move', 'const { log, merged, stamps } = conversion;'),
-  assertionIn('history', 10, 'space/history/packer', 'async step(): Promise<boolean> {'),
+  assertionIn('history', 10, 'space/history/packer', 'async #step(isUrgent: boolean): Promise<boolean> {'),
   assertionIn(
     'group',
     0,

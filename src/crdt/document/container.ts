@@ -15,7 +15,7 @@ import type { Context, OpId } from '../context.ts';
 import type { Journal } from '../journal.ts';
 import { EditOrder } from './edit-order.ts';
 import type { AnyKind } from './kinds.ts';
-import { leafKind } from './kinds.ts';
+import { leafKind, registerKind } from './kinds.ts';
 import type { ContainerId, UnreadEntry } from './messages.ts';
 import type { StoredRows } from './stored-rows.ts';
 
@@ -105,8 +105,10 @@ export class Container {
     return this.children.size > 0 && this.#hasErasedKey;
   }
 
-  /** @internal For a new container. */
+  /** @internal The row must say what this container says. It keeps any value but a register, which nobody holds. */
   restore(stored: StoredRows, row = 0): void {
+    if (row > 0) this.#live = undefined;
+    if (this.id.kind === registerKind.code) this.#leaf = undefined;
     this.stored = stored;
     this.row = row;
     this.edited = stored.count > 0;
@@ -117,6 +119,10 @@ export class Container {
     this.#children = this.children;
     this.#leaf = this.loadedLeaf;
     this.stored = undefined;
+  }
+  /** @internal */
+  get hasBuiltChildren(): boolean {
+    return this.kind === undefined && this.#children !== undefined;
   }
   /** @internal Nothing of it has been built, so nothing in it has changed. */
   get isAsStored(): boolean {

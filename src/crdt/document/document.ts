@@ -155,6 +155,10 @@ export class Document {
     return this.#version;
   }
 
+  /** @internal A transaction has begun, and not ended. */
+  get isEditing(): boolean {
+    return (this.#open ?? this.#released) !== undefined;
+  }
   /** @internal */
   get hasListeners(): boolean {
     return this.#listeners.size > 0;

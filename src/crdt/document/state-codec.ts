@@ -6,7 +6,7 @@
  * stand together, column by column, so repetition is short and a compressor finds the rest. All bytes are
  * validated (`validate-state.ts`) before anything is built.
  */
-import { decode, decodeValidated, Writer, type Decoded, type Reader } from '../../base/codec.ts';
+import { decode, decodeValidated, Reader, Writer, type Decoded } from '../../base/codec.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Context } from '../context.ts';
 import { Replicas } from '../replicas.ts';
@@ -69,6 +69,37 @@ export function openDocument(
 ): Document {
   const document = decode(bytes, reader => readDocument(bytes, reader, context, options, fail));
   return document.ok ? document.value : fail(document.reason);
+}
+
+/**
+ * Frees most of a document's memory: its registers are built again from `bytes`, its present state, when they are needed.
+ * It may be edited between two steps only if no further one follows.
+ * @internal
+ */
+export function* shrinkDocument(
+  document: Document,
+  bytes: Uint8Array,
+  fail: (reason: string) => never,
+): Generator<void, void> {
+  const reader = new Reader(bytes);
+  reader.skip(1);
+  const stored = new StoredRows(
+    bytes,
+    reader,
+    readReplicas(reader, () => undefined),
+    document.context,
+    fail,
+  );
+  const open: [Container, number][] = stored.unread.size > 0 ? [] : [[document.containers, 0]];
+  for (const [at, [container, row]] of open.entries()) {
+    if (at % 1024 === 0) yield;
+    if (document.isEditing) return;
+    container.restore(stored, row);
+    if (container.hasBuiltChildren)
+      stored.readInside(row, (inner, key, kind) =>
+        open.push([container.child(key, kind) as Container, inner]),
+      );
+  }
 }
 
 /** Without `fail`, the bytes were validated, and everything is built at once. */

@@ -4,7 +4,8 @@ import { logContext } from '../log-context.ts';
 import { Document } from './document.ts';
 import { editAt, editorCount, viewOf } from './edits.testing.ts';
 import { replicaIdOf } from './shared.testing.ts';
-import { encodeDocument, encodeDocumentInSteps, openDocument } from './state-codec.ts';
+import { encodeDocument, encodeDocumentInSteps, openDocument, shrinkDocument } from './state-codec.ts';
+import { atOnce } from '../../base/steps.ts';
 
 const contextOf = (name: string) => logContext(replicaIdOf(name), () => 1);
 const fail = (reason: string): never => {
@@ -16,20 +17,24 @@ const step = fc.record({
   author: fc.nat(2),
   editor: fc.nat(editorCount - 1),
   draws: fc.tuple(fc.nat(3), fc.nat(3), fc.nat(999), fc.nat(999)),
-  next: fc.constantFrom('nothing', 'nothing', 'reopens', 'reads'),
+  next: fc.constantFrom('nothing', 'nothing', 'reopens', 'reads', 'shrinks'),
 });
 
-test('a document that is built on first use equals one that was never saved, also when new replicas write', async () => {
+test('a document that is built on first use or shrunk, equals the others, also when new replicas write', async () => {
   await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), steps => {
       const authors = ['c', 'a', 'b'].map(name => new Document(contextOf(name)));
+      const plain = new Document(contextOf('e'));
       let lazy = opened(authors[0]!);
       for (const { author, editor, draws, next } of steps) {
         const writer = authors[author]!;
         const batch = writer.transact(() => editAt(writer, editor, draws));
-        for (const other of batch ? [...authors, lazy] : []) expect(other.apply(batch!).ok).toBe(true);
+        for (const other of batch ? [...authors, lazy, plain] : []) expect(other.apply(batch!).ok).toBe(true);
         expect(encodeDocument(lazy)).toEqual(encodeDocument(writer));
+        expect(encodeDocument(plain)).toEqual(encodeDocument(writer));
         if (next === 'reopens') lazy = opened(lazy);
+        if (next === 'shrinks')
+          for (const one of [lazy, writer]) atOnce(shrinkDocument(one, encodeDocument(one), fail));
         if (next === 'reads') expect(viewOf(lazy.root)).toEqual(viewOf(writer.root));
       }
     }),

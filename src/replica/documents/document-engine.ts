@@ -18,6 +18,7 @@ import {
   encodeDocument,
   encodeDocumentInSteps,
   openDocument,
+  shrinkDocument,
 } from '../../crdt/document/state-codec.ts';
 import type { DocumentBatch } from '../../crdt/document/messages.ts';
 import type { TextOp } from '../../crdt/text/messages.ts';
@@ -44,6 +45,7 @@ export interface DocumentEngine {
   save(document: Document): Uint8Array;
   saveInSteps(document: Document): Generator<void, Uint8Array>;
   load(bytes: Uint8Array, context: Context): Decoded<Document>;
+  readonly shrink: typeof shrinkDocument;
   /** As `openDocument`. */
   loadLazily(bytes: Uint8Array, context: Context, fail: (reason: string) => never): Document;
   saveText(text: Text): Uint8Array;
@@ -87,6 +89,7 @@ export const documentEngine: DocumentEngine = {
   save: encodeDocument,
   load: (bytes, context) => decodeDocument(bytes, { ...context, erasedNameOf }, inLog),
   saveInSteps: encodeDocumentInSteps,
+  shrink: shrinkDocument,
   loadLazily: (bytes, context, fail) => openDocument(bytes, { ...context, erasedNameOf }, inLog, fail),
   saveText: encodeTextState,
   loadText: decodeTextState,

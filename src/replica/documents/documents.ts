@@ -133,6 +133,7 @@ export class Documents {
       create: () => engine.open(this.#newContext()),
       open: bytes => engine.loadLazily(bytes, this.#newContext(), fail),
       save: document => engine.saveInSteps(document),
+      shrink: (document, saved) => engine.shrink(document, saved, fail),
     });
   }
 

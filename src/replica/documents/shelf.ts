@@ -11,7 +11,11 @@ export interface ShelfCodec<Value> {
   /** Throws if the bytes are malformed. */
   open(bytes: Uint8Array): Value;
   save(value: Value): Generator<void, Uint8Array>;
+  /** Frees the memory for what `saved` has too. */
+  shrink?(value: Value, saved: Uint8Array): Iterable<void>;
 }
+
+const shrunkBytesMin = 16 * 1024;
 
 export class Shelf<Value extends object> {
   readonly #codec: ShelfCodec<Value>;
@@ -77,7 +81,7 @@ export class Shelf<Value extends object> {
     return this.#decoded.keys().every(id => this.#saved.has(id));
   }
   /** One pass over what has changed. A value that is edited between two steps stays unsaved. */
-  *saveInSteps(): Generator<void, void> {
+  *saveInSteps(shrinks = true): Generator<void, void> {
     for (const [id, value] of this.#decoded) {
       if (this.#saved.has(id)) continue;
       const steps = this.#saving.get(id) ?? this.#codec.save(value);
@@ -86,6 +90,12 @@ export class Shelf<Value extends object> {
         const step = this.#step(id, steps);
         if (step.done === true) this.#saved.set(id, step.value);
         yield;
+      }
+      const saved = this.#saved.get(id);
+      if (!shrinks || saved === undefined || saved.length < shrunkBytesMin) continue;
+      for (const _ of this.#codec.shrink?.(value, saved) ?? []) {
+        yield;
+        if (this.#saved.get(id) !== saved) break;
       }
     }
   }
@@ -99,7 +109,7 @@ export class Shelf<Value extends object> {
 
   /** Ascending, without those that are still empty. */
   save(): ReadonlyMap<DocumentId, Uint8Array> {
-    atOnce(this.saveInSteps());
+    atOnce(this.saveInSteps(false));
     const empty = atOnce(this.#codec.save(this.#codec.create()));
     const written = [...this.#saved].filter(([, bytes]) => !equalBytes(bytes, empty));
     return new Map(written.sort(([a], [b]) => (a < b ? -1 : 1)));

@@ -20,10 +20,17 @@ import {
   type Version,
 } from '../../consensus/machine/commands.ts';
 import type { Machine } from '../../consensus/machine/machine.ts';
-import { appPrefix, conflictPrefix, headPrefix, reportedPrefix, systemKeysPrefix } from './store-keys.ts';
+import {
+  appPrefix,
+  conflictPrefix,
+  deliveredPrefix,
+  headPrefix,
+  reportedPrefix,
+  systemKeysPrefix,
+} from './store-keys.ts';
 
 /** They coordinate clients, and hold nothing that a program has written. */
-const bookkeeping = [headPrefix, reportedPrefix, 'store/turn/', 'store/waiter/'];
+const bookkeeping = [headPrefix, reportedPrefix, deliveredPrefix, 'store/turn/', 'store/waiter/'];
 /** Programs fill half of the store, and the history that they keep an eighth. */
 const liveBytesMax = (storeBytesMax * 3) / 4;
 /** Leaves room for the head, the cursor and its comparison. One write of a program always fits. */

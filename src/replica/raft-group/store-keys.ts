@@ -13,3 +13,5 @@ export const reportedPrefix = 'store/reported/';
 
 export const isProgramKey = (key: string): boolean =>
   key.startsWith(appPrefix) || key.startsWith(systemKeysPrefix);
+/** For each topic of the outbox, the last message that was delivered. */
+export const deliveredPrefix = 'store/delivered/';

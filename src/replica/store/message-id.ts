@@ -1,6 +1,6 @@
 /**
- * The id of an outbox message names its stream and its position there. A stream is delivered in order, so a
- * receiver keeps one high-water mark for it. A takeover may use revisions again, so each epoch has streams of
+ * The id of an outbox message names its stream, its position there, and that of its predecessor: positions are
+ * sparse. So a receiver keeps one high-water mark for a stream, and the gaps that it has skipped. A takeover may use revisions again, so each epoch has streams of
  * its own; that also tells the spaces of different senders apart.
  */
 import { transactionOpsMax } from '../../base/limits.ts';
@@ -18,6 +18,8 @@ export type StoredMessage = {
   readonly body: Value;
   /** Its id ends with `terminator`. Missing up to version 1.5, whose waiting messages keep their ids. */
   readonly isTerminated?: boolean;
+  /** Its id names its predecessor. Missing up to version 2.0, whose waiting messages keep their ids. */
+  readonly isChained?: boolean;
 };
 
 /** Without it, appending digits to an id would give that of a later message. */
@@ -28,26 +30,39 @@ export function readMessage(key: string, stored: Value): StoredMessage | Damaged
   const damage = damageOf(key, stored, { [epochName]: 'string', index: 'number', body: 'value' });
   if (damage !== undefined) return damage;
   const message = stored as StoredMessage;
-  const { index, body, isTerminated = false } = message;
-  return { epochId: message[epochName] as string, index, body, isTerminated };
+  const { index, body, isTerminated = false, isChained = false } = message;
+  return { epochId: message[epochName] as string, index, body, isTerminated, isChained };
 }
 
-export function messageId(
-  topic: string,
-  { epochId, revision, index, isTerminated }: StoredMessage & { readonly revision: number },
-): string {
-  return `outbox:${epochId}/${encodeURIComponent(topic)}/${revision * transactionOpsMax + index}${isTerminated === true ? terminator : ''}`;
+type CommittedMessage = StoredMessage & { readonly revision: number };
+
+export const sequenceOf = ({ revision, index }: CommittedMessage): number =>
+  revision * transactionOpsMax + index;
+
+/** `previous`: the sequence number of the last message that was delivered in its stream, or 0. */
+export function messageId(topic: string, message: CommittedMessage, previous: number): string {
+  const { epochId, isTerminated, isChained } = message;
+  const position = isChained === true ? `${previous}-${sequenceOf(message)}` : sequenceOf(message);
+  return `outbox:${epochId}/${encodeURIComponent(topic)}/${position}${isTerminated === true ? terminator : ''}`;
 }
 
 export interface MessagePosition {
   readonly stream: string;
   readonly sequence: number;
+  /** No message of the stream lies between it and `sequence`. Undefined in an id of version 2.0. */
+  readonly previous: number | undefined;
 }
 
 /** Undefined for any id but that of a message, also for one that is derived from it. */
 export function positionOf(id: string): MessagePosition | undefined {
-  const [, stream, sequence] = /^(outbox:[^/]+\/[^/]+\/)(\d{1,15})~$/.exec(id) ?? [];
-  return stream === undefined ? undefined : { stream: stream + terminator, sequence: Number(sequence) };
+  const [, stream, previous, sequence] =
+    /^(outbox:[^/]+\/[^/]+\/)(?:(\d{1,15})-)?(\d{1,15})~$/.exec(id) ?? [];
+  if (stream === undefined) return undefined;
+  return {
+    stream: stream + terminator,
+    sequence: Number(sequence),
+    previous: previous === undefined ? undefined : Number(previous),
+  };
 }
 
 /** The stream in which versions up to 1.5 may have marked `id`: they took any last number for a position. */

@@ -11,11 +11,12 @@ import type { Machine } from '../../consensus/machine/machine.ts';
 import type { Value } from '../../crdt/value.ts';
 import { decodeStored, systemPrefix } from './keys.ts';
 import type { LockLease } from './lock.ts';
-import { messageId, readMessage } from './message-id.ts';
+import { messageId, readMessage, sequenceOf } from './message-id.ts';
 import type { Cancel } from './outcome.ts';
 import type { Transactor } from './transactor.ts';
 import { runWorker } from './worker.ts';
 import { DamagedRecord, oncePerKey, type ReportDamage } from './records.ts';
+import { deliveredPrefix } from '../raft-group/store-keys.ts';
 
 /** A message that was stored by a transaction, to be delivered at least once. */
 export interface OutboxMessage {
@@ -36,6 +37,12 @@ export function relay(
   const report = oncePerKey(damaged);
   const prefix = systemPrefix('outbox', topic);
   const range = prefixRange(prefix);
+  /** Holds the epoch and the sequence number of the last delivered message. It commits with that one's deletion. */
+  const lastKey = deliveredPrefix + topic;
+  const previousIn = (machine: Machine, epochId: string): number => {
+    const [epoch, sequence] = [decodeStored(machine.get(lastKey)?.value)].flat();
+    return epoch === epochId && typeof sequence === 'number' ? sequence : 0;
+  };
   /** The oldest last. Later commits cannot come before them, so they are sorted once. */
   let batch: { readonly machine: Machine; readonly messages: ReturnType<typeof pending> } | undefined;
   const pending = (machine: Machine) => {
@@ -68,11 +75,15 @@ export function relay(
         done(true);
         return;
       }
-      deliver({ id: messageId(topic, message), body: message.body }, lock, isDelivered => {
+      const id = messageId(topic, message, previousIn(machine, message.epochId));
+      deliver({ id, body: message.body }, lock, isDelivered => {
         if (!isDelivered) done(false);
         else
           transactor.transact(
-            tx => tx.putSystem(message.key, undefined),
+            tx => {
+              tx.putSystem(message.key, undefined);
+              tx.putSystem(lastKey, [message.epochId, sequenceOf(message)]);
+            },
             { isolation: 'read-committed', lock },
             ({ ok }) => done(ok),
           );

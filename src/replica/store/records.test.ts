@@ -58,7 +58,7 @@ test('[STORE15] a new message names its epoch once', () => {
   run(tx => tx.publish('t', 'hello'));
   const stored = [...storedIn(node.machine, prefixRange(systemPrefix('outbox', 't')))];
   expect(stored.map(([, bytes]) => decodeStored(bytes))).toEqual([
-    { epochId: 'e1', index: 0, body: 'hello', isTerminated: true },
+    { epochId: 'e1', index: 0, body: 'hello', isTerminated: true, isChained: true },
   ]);
 });
 

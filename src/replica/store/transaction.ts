@@ -2,7 +2,7 @@
 import { checkArgumentCount } from '../../base/arguments.ts';
 import { assert } from '../../base/assert.ts';
 import type { Random } from '../../base/ports.ts';
-import type { ClientTransaction } from '../../consensus/machine/client-transaction.ts';
+import { prefixRange, type ClientTransaction } from '../../consensus/machine/client-transaction.ts';
 import type { Storable, Value } from '../../crdt/value.ts';
 import {
   barrierPhases,
@@ -21,7 +21,7 @@ import {
   encodeStored,
   systemPrefix,
 } from './keys.ts';
-import { earlierPositionOf, positionOf, type StoredMessage } from './message-id.ts';
+import { earlierPositionOf, positionOf, type MessagePosition, type StoredMessage } from './message-id.ts';
 
 /** What publishing a message, starting a saga or undoing its step needs. */
 interface Origin {
@@ -29,7 +29,8 @@ interface Origin {
   readonly random: Random;
   /** The undo that is under way for the step from whose key `id` is made. */
   readonly undoOf?: ((id: string) => UndoAttempt | undefined) | undefined;
-  readonly caller?: StepCaller | undefined;
+  /** The calls of steps that may have begun the transaction. */
+  readonly callers?: readonly StepCaller[] | undefined;
 }
 
 /** The call of a saga's step that has begun a transaction. */
@@ -61,6 +62,8 @@ export class UndoWithoutOwnId extends TypeError {
 
 /** Stored for an id that is made from a step's key, if the undo has used it first. */
 const undoMark = 1;
+/** A mark is stored for good, so it names only the latest of very many runs that are under way. */
+const markedRunsMax = 16;
 
 /** The reads and buffered writes of one attempt at a transaction. */
 export class StoreTransaction {
@@ -68,7 +71,7 @@ export class StoreTransaction {
   #open: ClientTransaction | undefined;
   #writes = 0;
   #published = 0;
-  #askedForRunOf: UndoAttempt | undefined;
+  readonly #askedForRunOf = new Set<UndoAttempt>();
 
   private constructor(transaction: ClientTransaction, origin: Origin | undefined) {
     this.#open = transaction;
@@ -89,7 +92,7 @@ export class StoreTransaction {
         (value as PromiseLike<unknown>).then(undefined, () => undefined);
         throw new TypeError('the function of a transaction must be synchronous; it returned a promise');
       }
-      if (tx.#askedForRunOf?.hasOwnId === false) throw new UndoWithoutOwnId();
+      if (tx.#askedForRunOf.values().some(undo => !undo.hasOwnId)) throw new UndoWithoutOwnId();
       return value;
     } finally {
       tx.#open = undefined;
@@ -133,30 +136,59 @@ export class StoreTransaction {
     checkArgumentCount('tx.publish(topic, body)', arguments, 2);
     const key = systemPrefix('outbox', checkedId(topic, 'a topic')) + this.uniqueId();
     const { epochId } = this.#requiredOrigin;
-    const message: StoredMessage = { epochId, index: this.#published, body, isTerminated: true };
+    const message: StoredMessage = {
+      epochId,
+      index: this.#published,
+      body,
+      isTerminated: true,
+      isChained: true,
+    };
     this.putSystem(key, message);
     this.#published++;
   }
   /**
    * True in the first committed transaction that asks with this id, and false ever after. The ids
-   * of an outbox's messages must come in their order, and then take no room one by one.
+   * of an outbox's messages may come in any order, and take room only while earlier ones are missing.
    */
   once(id: string): boolean {
     checkArgumentCount('tx.once(id)', arguments, 1);
     const position = positionOf(checkedName(id, 'an id'));
-    if (position !== undefined) return this.#raiseMark(position.stream, position.sequence);
+    if (position !== undefined) return this.#onceInStream(position);
     if (this.#wasMarkedEarlier(id)) return false;
     const undo = this.#origin?.undoOf?.(id);
     return undo === undefined ? this.#onceAlone(id) : this.#onceInUndo(id, undo);
   }
-  /** The mark of an id that a step's run has used is that step's key, so that its undo can tell. */
+  /** A gap is the sequence numbers `(after, last]` below the mark, of which no message has been seen. */
+  #onceInStream({ stream, sequence, previous }: MessagePosition): boolean {
+    const gaps = `store/once-gap/${stream}`;
+    const keyOf = (last: number): string => gaps + String(last).padStart(15, '0');
+    const putGap = (after: number, last: number): void => {
+      if (last > after) this.putSystem(keyOf(last), after);
+    };
+    const mark = Number(this.#getGuarded(`store/once/${stream}`) ?? 0);
+    if (this.#raiseMark(stream, sequence)) {
+      putGap(mark, previous ?? mark);
+      return true;
+    }
+    const [key, stored] = this.#transaction.range({ ...prefixRange(gaps), from: keyOf(sequence) })[0] ?? [];
+    const after = Number(decodeStored(stored) ?? Infinity);
+    if (key === undefined || after >= sequence) return false;
+    this.putSystem(key, undefined);
+    putGap(after, previous ?? sequence - 1);
+    putGap(sequence, Number(key.slice(gaps.length)));
+    return true;
+  }
+  /** The mark of an id that a step's run may have used names that step's key, so that its undo can tell. */
   #onceAlone(id: string): boolean {
-    const { key, undo } = this.#origin?.caller ?? {};
+    const callers = this.#origin?.callers ?? [];
     const mark = this.#getGuarded(`store/once/${id}`);
-    if (undo !== undefined && mark === key) this.#askedForRunOf = undo;
-    else if (undo !== undefined) undo.hasOwnId = true;
-    if (mark === undefined) this.putSystem(`store/once/${id}`, undo === undefined ? (key ?? 0) : 0);
-    return mark === undefined;
+    for (const { key, undo } of callers)
+      if (undo !== undefined && [mark].flat().includes(key)) this.#askedForRunOf.add(undo);
+      else if (undo !== undefined) undo.hasOwnId = true;
+    if (mark !== undefined) return false;
+    const runs = callers.flatMap(({ key, undo }) => (undo === undefined ? key : [])).slice(-markedRunsMax);
+    this.putSystem(`store/once/${id}`, runs.length > 1 ? runs : (runs[0] ?? 0));
+    return true;
   }
   /** What the high-water marks of earlier versions cover stays seen. They are never raised again. */
   #wasMarkedEarlier(id: string): boolean {
@@ -171,7 +203,7 @@ export class StoreTransaction {
     const mark = this.#getGuarded(`store/once/${id}`);
     const isOwn = id.includes(undo.onceKey) || mark === undoMark || (mark === undefined && id !== undo.key);
     if (isOwn) undo.hasOwnId = true;
-    else this.#askedForRunOf = undo;
+    else this.#askedForRunOf.add(undo);
     return mark === undefined && this.#raiseMark(id, isOwn ? undoMark : 0);
   }
   #raiseMark(stream: string, sequence: number): boolean {

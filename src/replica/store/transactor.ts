@@ -26,7 +26,7 @@ export interface TransactConfig {
   readonly threw?: (error: unknown) => void;
   /** The undo that is under way for the step from whose key `id` is made. */
   readonly undoOf?: (id: string) => UndoAttempt | undefined;
-  readonly caller?: StepCaller | undefined;
+  readonly callers?: readonly StepCaller[] | undefined;
 }
 
 const attemptsDefault = 10;
@@ -114,7 +114,7 @@ export class Transactor {
         epochId,
         random: this.#random,
         undoOf: job.undoOf,
-        caller: job.caller,
+        callers: job.callers,
       });
     } catch (error) {
       this.#jobs.delete(job);

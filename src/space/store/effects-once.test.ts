@@ -1,7 +1,9 @@
 /** Sagas and messages take effect once, whatever a program changes or derives. */
 import * as fc from 'fast-check';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { prefixRange } from '../../consensus/machine/client-transaction.ts';
 import { positionOf } from '../../replica/store/message-id.ts';
+import type { StoreTransaction } from '../../replica/store/transaction.ts';
 import { StepRefused, type SagaStep, type StepContext } from '../node.ts';
 import { soon } from '../spaces.testing.ts';
 import { TestNetwork } from '../testing.ts';
@@ -129,4 +131,71 @@ test('[STORE11] nothing that is appended to a message’s id names a message', a
   const ids = [id, id.slice(0, -1)].flatMap(one => [`${one}900`, `${one}17`, one]);
   const fresh = () => store.transact(tx => ids.filter(one => tx.once(one)));
   expect([await fresh(), await fresh()]).toEqual([ids, []]);
+});
+
+test('[STORE11] once() is true for each message exactly once, in any order, and keeps no gap afterwards', async () => {
+  const space = await network.open('shop', { store: true });
+  const { store } = space;
+  const ids: string[] = [];
+  for (const count of [1, 3, 1, 2])
+    await store.transact(tx => {
+      for (let at = 0; at < count; at++) tx.publish('orders', at);
+    });
+  let hasFailed = false;
+  const retried: string[] = [];
+  const deliver = ({ id }: { id: string }) => {
+    if (ids.length === 2) retried.push(id);
+    if (ids.length === 2 && !hasFailed && (hasFailed = true)) throw new Error('not now');
+    ids.push(id);
+  };
+  store.relay('orders', deliver, { onError: () => undefined });
+  await vi.waitFor(() => expect(ids).toHaveLength(7), soon);
+  expect(retried).toEqual([ids[2], ids[2]]);
+  let runs = 0;
+  const property = fc.asyncProperty(fc.array(fc.nat(6), { maxLength: 12 }), async order => {
+    const stream = `run${String(runs++)}`;
+    const asked = [...order, ...ids.keys()].map(at => String(ids[at]).replace('orders', stream));
+    const answers = await store.transact(tx => asked.map(id => tx.once(id)));
+    expect(answers).toEqual(asked.map((id, at) => asked.indexOf(id) === at));
+  });
+  await fc.assert(property, { numRuns: 25 });
+  const gaps = space.runtime.replica.group?.machine?.range(prefixRange('store/once-gap/'));
+  expect(gaps).toMatchObject({ ok: true, items: [] });
+});
+
+test('[STORE11] a mark of version 2.0 still covers the messages up to it', async () => {
+  const store = await openStore();
+  const once = (position: string) => store.transact(tx => tx.once(`outbox:epoch/orders/${position}~`));
+  const answers = [];
+  for (const position of ['500', '300', '300-500', '700-900', '500', '700', '500-700', '900'])
+    answers.push(await once(position));
+  expect(answers).toEqual([true, false, false, true, false, true, false, false]);
+});
+
+test('[STORE12] an undo that waits before it asks for its run’s id fails, also behind a queue', async () => {
+  const store = await openStore();
+  const queue: (() => void)[] = [];
+  const worker = setInterval(() => queue.shift()?.(), 1);
+  onTestFinished(() => clearInterval(worker));
+  const detours: Record<string, (act: () => Promise<unknown>) => Promise<unknown>> = {
+    awaits: act => Promise.resolve().then(act),
+    queued: act => new Promise(resolve => queue.push(() => resolve(act()))),
+  };
+  for (const [name, detour] of Object.entries(detours))
+    for (const isRight of [false, true]) {
+      const key = `${name} ${String(isRight)}`;
+      const add = (amount: number, guard: (tx: StoreTransaction) => boolean) => () =>
+        detour(() => store.transact(tx => guard(tx) && tx.put(key, Number(tx.get(key) ?? 0) + amount)));
+      const saga = store.saga(key, [
+        {
+          name: 'charge',
+          run: add(-30, tx => tx.once(key)),
+          undo: add(30, tx => (isRight ? tx.once(`refund ${key}`) && !tx.once(key) : tx.once(key))),
+        },
+        { name: 'ship', run: () => Promise.reject(new StepRefused('sold out')) },
+      ]);
+      await saga.start('1', null);
+      const outcome = [(await saga.result('1'))?.status, await store.get(key)];
+      expect(outcome, key).toEqual(isRight ? ['compensated', 0] : ['failed', -30]);
+    }
 });

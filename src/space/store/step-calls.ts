@@ -5,10 +5,20 @@
 import type { StepCaller, UndoAttempt } from '../../replica/store/transaction.ts';
 import type { StepContext } from './saga.ts';
 
-const attempts = new Set<UndoAttempt>();
+const calls = new Set<StepCaller>();
 const bySignal = new WeakMap<AbortSignal, StepCaller>();
 /** Until the step's function first waits. */
 let running: StepCaller | undefined;
+/** In Node it follows a step across `await`. Browsers have nothing like it. */
+const asyncContext = (
+  globalThis as { process?: { getBuiltinModule?(id: string): { AsyncLocalStorage: new () => AsyncContext } } }
+).process?.getBuiltinModule?.('node:async_hooks');
+const followed = asyncContext && new asyncContext.AsyncLocalStorage();
+
+interface AsyncContext {
+  run(caller: StepCaller, act: () => unknown): unknown;
+  getStore(): StepCaller | undefined;
+}
 
 /** @internal */
 export async function callStep(
@@ -16,16 +26,14 @@ export async function callStep(
   context: StepContext,
 ): Promise<unknown> {
   const { key, onceKey, signal } = context;
-  const undo = key === onceKey ? undefined : { key, onceKey, hasOwnId: false };
-  const end = (): void => {
-    if (undo !== undefined) attempts.delete(undo);
-  };
-  if (undo !== undefined) attempts.add(undo);
+  const caller = { key, undo: key === onceKey ? undefined : { key, onceKey, hasOwnId: false } };
+  const end = (): void => void calls.delete(caller);
+  calls.add(caller);
   // A call that has timed out may never return.
   signal.addEventListener('abort', end);
-  bySignal.set(signal, { key, undo });
+  bySignal.set(signal, caller);
   try {
-    return await whileRunning({ key, undo }, () => act(context));
+    return await whileRunning(caller, () => act(context));
   } finally {
     end();
   }
@@ -34,24 +42,31 @@ export async function callStep(
 function whileRunning(caller: StepCaller, act: () => unknown): unknown {
   running = caller;
   try {
-    return act();
+    return followed === undefined ? act() : followed.run(caller, act);
   } finally {
     running = undefined;
   }
 }
 
 /**
- * The step that begins a transaction now, or whose signal that has.
+ * The step that begins a transaction now, or whose signal that has. If that cannot be told, as after an `await` in
+ * a browser or behind a queue, any step under way may be it.
  * @internal
  */
-export const callerOf = (signal: AbortSignal | undefined): StepCaller | undefined =>
-  running ?? (signal && bySignal.get(signal));
+export function callersOf(signal: AbortSignal | undefined): StepCaller[] {
+  const inherited = followed?.getStore();
+  // Timers and promises that a step has started keep its context when it is over.
+  const known =
+    running ?? (signal && bySignal.get(signal)) ?? (inherited && calls.has(inherited) && inherited);
+  // Copies, or the id of an unrelated transaction would pass for the undo's own.
+  return known ? [known] : Array.from(calls, ({ key, undo }) => ({ key, undo: undo && { ...undo } }));
+}
 
 /**
  * A key ends in its step's number, so a further digit means another step.
  * @internal
  */
 export const undoOf = (id: string): UndoAttempt | undefined =>
-  [...attempts].findLast(
-    ({ key }) => id.includes(key) && !/\d/.test(id.charAt(id.indexOf(key) + key.length)),
-  );
+  [...calls].findLast(
+    ({ key, undo }) => undo && id.includes(key) && !/\d/.test(id.charAt(id.indexOf(key) + key.length)),
+  )?.undo;

@@ -40,7 +40,7 @@ import { Saga, sagaStepsOf, tccStepsOf, type SagaOptions, type SagaStep } from '
 import { storeStatusOf, type StoreStatus } from './status.ts';
 import { takeOver, type TakeOverResult } from './take-over.ts';
 import { decodeToken, encodeToken } from './token.ts';
-import { callerOf, undoOf } from './step-calls.ts';
+import { callersOf, undoOf } from './step-calls.ts';
 import { logDamage } from './failure.ts';
 
 const sagaOptions = ['attempts', 'timeoutMs', 'ttlMs', 'signal'];
@@ -137,12 +137,12 @@ export class Store {
     checkOneOf('isolation', isolation, isolationLevels);
     checkWhole('attempts', attempts);
     const after = options.after === undefined ? undefined : this.#positionOf(options.after);
-    const caller = callerOf(signal);
+    const callers = callersOf(signal);
     const lock = options.lock === undefined ? undefined : StoreLock.leaseOf(options.lock, this.#connection);
     return this.#connection.outcomeOf(signal, (done, threw) =>
       this.#connection.transactor.transact(
         run,
-        { isolation, attempts, after, lock, threw, undoOf, caller },
+        { isolation, attempts, after, lock, threw, undoOf, callers },
         done,
       ),
     );

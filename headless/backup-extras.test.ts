@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { toHex } from '../src/base/bytes.ts';
 import { endNodeWebRtc } from '../src/net/node-webrtc/node-platform.ts';
 import { decodeExtras, encodeExtras } from '../src/space/backup/whole-backup.ts';
@@ -134,3 +134,16 @@ test(
     });
   },
 );
+
+test('the export of a folder that has never joined the Raft group says that it lacks the store', async () => {
+  for (const store of [false, true]) {
+    const folder = newFolder();
+    const space = await open(folder, store);
+    if (store) await space.store.transact(tx => tx.put('order', 'paid'));
+    const { link } = space;
+    await space.close();
+    const lacksStore = vi.fn();
+    await offline(folder, link, runtime => exportTo(join(newFolder(), 'backup'), runtime, { lacksStore }));
+    expect(lacksStore).toHaveBeenCalledTimes(store ? 0 : 1);
+  }
+});

@@ -20,6 +20,7 @@ import {
   restoreExtras,
   type ByteSource,
 } from '../src/space/backup/whole-backup.ts';
+import { mayLackStore } from '../src/space/services/restored-store.ts';
 
 /** After this long without progress, the rest is not going to be delivered. */
 const patienceMs = 10_000;
@@ -27,6 +28,8 @@ const patienceMs = 10_000;
 export interface ExportEvents {
   /** The names of the attached files that this copy lacks, before anything is written. */
   readonly lacks?: (names: readonly string[]) => void;
+  /** This copy is no member of the Raft group, so the backup lacks any store that the space has. */
+  readonly lacksStore?: () => void;
   readonly progress?: (stage: 'checking' | 'writing', share: number) => void;
 }
 
@@ -37,10 +40,11 @@ export interface ExportEvents {
 export async function exportTo(
   file: string,
   runtime: SpaceRuntime,
-  { lacks, progress }: ExportEvents = {},
+  { lacks, lacksStore, progress }: ExportEvents = {},
 ): Promise<number> {
   const { held, lacking } = await checkFiles(runtime, share => progress?.('checking', share));
   if (lacking.length > 0) lacks?.(lacking.map(({ name }) => name));
+  if (mayLackStore(runtime)) lacksStore?.();
   const { clock, missing, hasStore, writeTo } = await beginBackup(runtime, {
     files: held,
     progress: share => progress?.('writing', share),

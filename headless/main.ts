@@ -100,6 +100,11 @@ async function exported({ runtime }: AlwaysOn, path: string): Promise<void> {
   const count = await exportTo(path, runtime, {
     lacks: names =>
       fail(`The backup will lack these attached files, which this copy does not have:\n${names.join('\n')}`),
+    lacksStore: () =>
+      print(
+        'The backup will lack the store, if the space has one: this copy has never received it. ' +
+          'To include it, open this folder with store: true, or serve it with this command, until it has met the deciding device.',
+      ),
     progress: progressPrinter(),
   });
   print(`Wrote ${count} changes to ${path}.`);

@@ -436,3 +436,10 @@ export const packsQueuedMax = 1024;
  * 2,200.
  */
 export const bellLengthMax = 4096;
+
+/**
+ * The greatest length that a page can reach by pasting, importing or a program's edit, in UTF-16 units; a file has at
+ * least as many bytes. This is some thousand printed pages. At that length a keystroke takes some 20 ms of
+ * its page's time, and with ten times as many, 50 ms. What others have written is shown however long it is.
+ */
+export const pageLengthMax = 4_000_000;

@@ -43,6 +43,7 @@ export class SpaceText {
   onDraft: (() => void) | undefined;
   /** Edits that wait for the end of a transaction. A text cannot be rolled back, so it does not have them yet. */
   readonly #held: HeldEdit[] = [];
+  readonly #lengthMax: number;
   /** The text after the first `count` of them. */
   #draft: { readonly count: number; readonly text: string } | undefined;
   readonly #participant: Participant = {
@@ -66,7 +67,8 @@ export class SpaceText {
   };
 
   /** @internal */
-  constructor(edits: Edits, documentId: DocumentId) {
+  constructor(edits: Edits, documentId: DocumentId, lengthMax = Infinity) {
+    this.#lengthMax = lengthMax;
     this.session = edits.documents.textOf(documentId);
     this.edits = edits;
     exposeContent(this);
@@ -185,6 +187,8 @@ export class SpaceText {
 
   #edit(edit: HeldEdit): void {
     const { transactions } = this.edits;
+    if (edit.length > this.#lengthMax && edit.length > this.length)
+      throw new RangeError(`a page has at most ${this.#lengthMax} characters, and would have ${edit.length}`);
     this.edits.run(() => {
       if (!transactions.isOpen) {
         edit.run();

@@ -4,6 +4,7 @@
  */
 import { checkArgumentCount, checkKnown, signalOf } from '../base/arguments.ts';
 import { firstPageIdOf, catalogueIdOf, type DocumentId } from '../base/ids.ts';
+import { pageLengthMax } from '../base/limits.ts';
 import { Listeners } from '../base/listeners.ts';
 import { isEqual } from '../base/sharing.ts';
 import { documentEngine } from '../replica/documents/document-engine.ts';
@@ -121,7 +122,7 @@ export class Space {
     this.#names = names;
     this.#synced = new Synced(driver, locks, names.countByLog);
     this.#edits = new Edits(documents, catalogueIdOf(nobleCrypto, spaceId), () => locks.isRemoved);
-    this.page = new SpaceText(this.#edits, firstPageIdOf(nobleCrypto, spaceId));
+    this.page = new SpaceText(this.#edits, firstPageIdOf(nobleCrypto, spaceId), pageLengthMax);
     this.#files = useFiles(runtime);
     this.transient = new Transient({ driver, mesh: platform.network.mesh, overlay: overlayOf(driver) });
     this.messages = new Messages(this.transient);
@@ -243,7 +244,9 @@ export class Space {
       names: this.#names,
       group: this.#connection?.group,
       textOf: (documentId: DocumentId) =>
-        documentId === this.page.session.documentId ? this.page : new SpaceText(this.#edits, documentId),
+        documentId === this.page.session.documentId
+          ? this.page
+          : new SpaceText(this.#edits, documentId, pageLengthMax),
       heldValuesOf: (session: ValuesSession) => new HeldValues(session, () => this.#ended()),
       until: this.#until.bind(this),
     };

@@ -1,8 +1,11 @@
 /** Programs book in virtual time, on a line with round trips of 0.6 s. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { DocumentId } from '../base/ids.ts';
 import { closingKey, closingValue } from '../services/bookings/sign-up.ts';
 import { withPrograms } from '../sim/year/programs.ts';
+import { makeAdmin, soon } from '../space/spaces.testing.ts';
+import { TestNetwork } from '../space/testing.ts';
+import { openWorkspace } from './index.ts';
 
 const roundTripMs = 600;
 
@@ -82,3 +85,31 @@ test('[BOOK4] by default no device of a program sets places aside', () =>
     const outcomes = await Promise.all(Array.from({ length: 13 }, () => sheet.book('Friday')));
     expect(outcomes.map(({ status }) => status)).toEqual([...Array<string>(12).fill('confirmed'), 'taken']);
   }));
+
+test(
+  '[BOOK7] both bookings of a place that two sides of a takeover confirmed are marked, until one is cancelled',
+  { tags: 'rest', timeout: 120_000 },
+  async () => {
+    const network = new TestNetwork();
+    onTestFinished(() => network.close());
+    const [ana, bo] = [await network.open('ana', { store: true }), await network.open('bo', { store: true })];
+    const hers = (await openWorkspace(ana)).create('bookings', 'Boat');
+    hers.addSlot('Saturday');
+    await bo.store.get('any');
+    await makeAdmin(ana, bo);
+    await network.sync(ana, bo);
+    const his = (await openWorkspace(bo)).open('bookings', 'Boat');
+    network.partition(['ana'], ['bo']);
+    const { id, status } = await hers.book('Saturday');
+    await vi.waitFor(async () => expect(await bo.store.takeOver()).toEqual({ ok: true }), soon);
+    expect([status, (await his.book('Saturday')).status]).toEqual(['confirmed', 'confirmed']);
+    network.heal();
+    const shown = (sheet: typeof hers) =>
+      sheet.toJSON().slots[0]?.bookings.map(one => `${one.status} ${String(one.conflict)}`);
+    for (const sheet of [hers, his])
+      await vi.waitFor(() => expect(shown(sheet)).toEqual(['taken true', 'confirmed true']), soon);
+    hers.cancel(id);
+    for (const sheet of [hers, his])
+      await vi.waitFor(() => expect(shown(sheet)?.join()).not.toContain('true'), soon);
+  },
+);

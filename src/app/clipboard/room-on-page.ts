@@ -5,9 +5,9 @@
 import { Prec, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { holdsPictures, pictureAddress } from './clip.ts';
-import { pageLengthMax } from '../documents/markdown-files.ts';
 import { strings } from './strings.ts';
 import { numberOf } from '../../ui/format.ts';
+import { pageLengthMax } from '../../base/limits.ts';
 
 /** A paste up to this length counts as typing, and is allowed even on a page that is over the limit. */
 const typedMax = 1000;

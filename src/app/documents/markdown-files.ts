@@ -1,12 +1,5 @@
 /** Markdown files as pages, and which file names are allowed. */
 
-/**
- * The greatest length that a page can reach by pasting, dropping or importing, in UTF-16 units; a file has at
- * least as many bytes. This is some thousand printed pages. At that length a keystroke takes some 20 ms of
- * its page's time, and with ten times as many, 50 ms. What others have written is shown however long it is.
- */
-export const pageLengthMax = 4 * 1024 * 1024;
-
 const loneSurrogate = /[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g;
 
 /** Normalises external text for a page: `\n` ends a line, and there are no lone surrogates. */

@@ -8,7 +8,6 @@
  */
 import { EditorSelection, EditorState, StateEffect, type Extension, type Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { pageLengthMax } from '../documents/markdown-files.ts';
 import { titleOf } from '../../workspace/model/titles.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
 import { textStartOf } from './block-marks.ts';
@@ -30,6 +29,7 @@ import './ws-note.ts';
 import { marksOf } from '../../workspace/text/line-marks.ts';
 import { nameOf } from '../../ui/names.ts';
 import { noteCopiedSource } from './transfer/paste.ts';
+import { pageLengthMax } from '../../base/limits.ts';
 
 /** A position in a page's text, and how far below the top of the window its block begins. */
 export interface ScrollPlace {

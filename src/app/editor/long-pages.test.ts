@@ -3,7 +3,6 @@ import { Text } from '@codemirror/state';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { userEvent } from 'vitest/browser';
 import '../../ui/tokens.css';
-import { pageLengthMax } from '../documents/markdown-files.ts';
 import { PlainPage } from '../testing/plain-page.ts';
 import { PlainValues } from '../testing/plain-values.ts';
 import { openEditor } from './editor.ts';
@@ -11,6 +10,7 @@ import { language } from './markdown.ts';
 import { preview } from './preview/preview.ts';
 import { roomOnPage } from '../clipboard/room-on-page.ts';
 import { eventually } from '../testing/eventually.ts';
+import { pageLengthMax } from '../../base/limits.ts';
 
 let close = (): void => undefined;
 afterEach(() => close());

@@ -48,9 +48,9 @@ import workerUrl from './import.worker.ts?worker&url';
 import type { FromWorker, ToWorker } from './messages.ts';
 import { pageTitle } from './page-title.ts';
 import { tablePage } from '../documents/table-page.ts';
-import { pageLengthMax } from '../documents/markdown-files.ts';
 import { labels } from './label-strings.ts';
 import { listStrings } from '../documents/list-strings.ts';
+import { pageLengthMax } from '../../base/limits.ts';
 
 /** An open document that takes lists. */
 export interface OpenList {

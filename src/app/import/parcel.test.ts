@@ -1,11 +1,11 @@
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { markdownOfFile } from '../clipboard/formatted.ts';
-import { pageLengthMax } from '../documents/markdown-files.ts';
 import { brought, greyDot, notionExport, obsidianVault, redDotData } from './exports-of-others.testing.ts';
 import type { Brought, IncomingDocument } from '../documents/incoming.ts';
 import { labels } from './label-strings.ts';
 import { Parcel, type ParcelOptions } from './parcel.ts';
+import { pageLengthMax } from '../../base/limits.ts';
 
 async function opened(files: readonly Brought[], options: Partial<ParcelOptions> = {}) {
   let drawn = 0;

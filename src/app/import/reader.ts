@@ -7,7 +7,6 @@ import type { AskEncoding, Content, Flaw, IncomingFolder } from '../documents/in
 import { textOf, valuesOf } from '../documents/json-values.ts';
 import { columnsMax, readText, rowsMax, rowsOfFile, type List } from '../documents/list.ts';
 import { foldersIn, markdownHashOf } from '../documents/manifest.ts';
-import { pageLengthMax } from '../documents/markdown-files.ts';
 import { headerRowMax } from '../documents/table-layout.ts';
 import type { ParsedRows } from '../documents/table-rows.ts';
 import { dataBytesMax, textBytesMax, type Contents, type Readable } from './contents.ts';
@@ -18,6 +17,7 @@ import { Refusal, bytesOf, loaded } from './member.ts';
 import { kindOfContent } from './signatures.ts';
 import { decodeText } from './text-decoding.ts';
 import { namedEncoding, readWebPage, type ReadHtml } from './web-page.ts';
+import { pageLengthMax } from '../../base/limits.ts';
 
 export interface ReaderOptions {
   readonly ask: AskEncoding;

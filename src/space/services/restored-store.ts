@@ -38,10 +38,18 @@ function decodeStore(bytes: Uint8Array | undefined): { epoch: number; machine: M
   return decoded.ok ? decoded.value : undefined;
 }
 
-/** What a takeover by this member would begin with. Undefined if it has no commit and no booking. */
-function ownStore({ replica, memberStorage }: SpaceRuntime): Uint8Array | undefined {
+function memberStateOf({ replica, memberStorage }: SpaceRuntime) {
   const { tabIndex, agreement } = replica.group?.rows() ?? { ...memberStorage.stored, tabIndex: 0 };
-  const read = readMemberState({ agreement, damaged: [] }, tabIndex);
+  return readMemberState({ agreement, damaged: [] }, tabIndex);
+}
+
+/** Only the Raft group's members get the store. Nothing tells any other device whether the space has one. */
+export const mayLackStore = (runtime: SpaceRuntime): boolean =>
+  memberStateOf(runtime).type !== 'kept' && rowOf(runtime) === undefined;
+
+/** What a takeover by this member would begin with. Undefined if it has no commit and no booking. */
+function ownStore(runtime: SpaceRuntime): Uint8Array | undefined {
+  const read = memberStateOf(runtime);
   if (read.type !== 'kept') return undefined;
   const { epochRecord } = read.memberState;
   const machines = machinesOf(read.memberState);

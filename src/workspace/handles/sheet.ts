@@ -14,6 +14,7 @@ import {
   type BookingSheet,
 } from '../../services/bookings/booking-sheet.ts';
 import { addSlotNode, addRequest, markWithdrawn } from '../../services/bookings/sheet-edits.ts';
+import { conflictsIn } from '../../services/bookings/conflicts.ts';
 import { limitOf } from '../../services/bookings/sheet-rules.ts';
 import { closingOf } from '../../services/bookings/sign-up.ts';
 import { RequestIndex } from '../../services/bookings/request-index.ts';
@@ -78,6 +79,11 @@ export interface BookingSnapshot {
     | 'expired';
   /** Set if it is refused. `limit`: the limit per person. `places`: the slot no longer has that seat. */
   readonly reason?: 'limit' | 'places';
+  /**
+   * Its place was confirmed to two people, on two sides of a takeover. Set on both bookings, of which one is now
+   * `taken`, until either is cancelled.
+   */
+  readonly conflict?: true;
   /** From 1. Set while it has a place. */
   readonly place?: number;
 }
@@ -289,8 +295,9 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     const sheet = this.#sheet();
     const directory = this.context.directory();
     const requests = Map.groupBy(sheet.requests.toSorted(earlier), ({ resource }) => resource);
+    const inConflict = this.#inConflict();
     const slots = sheet.slots.map(slot =>
-      this.#snapshotOf(slot, requests.get(slot.resource) ?? [], directory),
+      this.#snapshotOf(slot, requests.get(slot.resource) ?? [], directory, inConflict),
     );
     this.#slots = sameOr(this.#slots, slots);
     return {
@@ -299,8 +306,27 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
       slots: this.#slots,
     };
   }
+  /** The ids of the requests. */
+  #inConflict(): ReadonlySet<string> {
+    const { decisions, replica } = this.context;
+    const known = replica.group?.view().conflicts ?? [];
+    const conflicts = conflictsIn(this.document, this.documentId, known, resource =>
+      decisions.owners(resource),
+    );
+    const { requests } = conflicts.length === 0 ? {} : this.#updateIndex();
+    return new Set(
+      conflicts.flatMap(({ wish: requestId, owner }) =>
+        owner === undefined || requests?.get(requestId)?.isWithdrawn === true ? [] : [requestId, owner],
+      ),
+    );
+  }
   /** The Raft group's decisions have no journal, so a slot with requests is always read. */
-  #snapshotOf(slot: SheetSlot, requests: readonly BookingRequest[], directory: Directory): SlotSnapshot {
+  #snapshotOf(
+    slot: SheetSlot,
+    requests: readonly BookingRequest[],
+    directory: Directory,
+    inConflict: ReadonlySet<string>,
+  ): SlotSnapshot {
     const { key, title, kind, places, when } = slot;
     const known = this.#snapshots.get(key);
     if (known?.slot === slot && requests.length + known.snapshot.bookings.length === 0) return known.snapshot;
@@ -312,6 +338,7 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
         name: request.who,
         mine: directory.isSame(request.deviceId, replica.deviceId),
         status: statusOf(state, request.isWithdrawn),
+        ...(inConflict.has(request.name) && { conflict: true }),
         ...(state && 'place' in state && { place: slot.pool ? 1 : state.place }),
         ...(state?.type === 'refused' && { reason: state.reason }),
       };

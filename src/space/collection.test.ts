@@ -1,6 +1,8 @@
 /** Collections and undo by gesture, on real spaces. */
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { nobleCrypto } from '../base/crypto.ts';
+import { namedDocumentIdOf } from './names.ts';
 import { eraseAndSync, options, secret } from './erasure/spaces.testing.ts';
 import type { SpaceDocument } from './space-document.ts';
 import { TestNetwork } from './testing.ts';
@@ -50,10 +52,13 @@ test('a deletion wins over a concurrent edit and move, and its undo brings the r
 });
 
 test('a collection keeps its stored form', async () => {
-  const board = await alone<unknown>();
+  const space = await network.open('ana');
+  const board = space.document('board');
   const id = board.collection('notes', { texts: ['body'] }).add({ x: 1, body: 'a' });
   board.collection('notes').delete(id);
-  const stored = board.map('notes');
+  const stored = space.runtime.replica
+    .document(namedDocumentIdOf(nobleCrypto, space.runtime.spaceId, 'board'))
+    .map('notes');
   expect(stored.keys().map(key => `${key} ${stored.kinds(key).join()}`)).toEqual([
     'peerloom:deleted or-set',
     'peerloom:order list',

@@ -22,9 +22,14 @@ import { generationOf } from '../sync/generation.ts';
 export type Notify<Change> = (changes: readonly Change[], author: Profile | undefined) => void;
 
 /** What has changed in a document. The details of local changes to values are not known here. */
-export type Changed =
-  | { readonly type: 'text'; readonly local: boolean; readonly changes: readonly TextChange[] }
-  | { readonly type: 'values'; readonly local: boolean; readonly changes: readonly DocumentChange[] };
+export type Changed = {
+  readonly local: boolean;
+  /** The log that it came in; undefined if it was made here, or the document was replaced. */
+  readonly author?: ReplicaId | undefined;
+} & (
+  | { readonly type: 'text'; readonly changes: readonly TextChange[] }
+  | { readonly type: 'values'; readonly changes: readonly DocumentChange[] }
+);
 type Reader = (documentId: DocumentId, changed: Changed) => void;
 
 const shifted = (changes: readonly TextChange[], by: number): TextChange[] =>
@@ -287,10 +292,10 @@ export class SpaceDocuments {
   onEffect(effect: Shown): void {
     switch (effect.type) {
       case 'text-changed':
-        this.#textChanged(effect.documentId, effect.changes, this.authorOf(effect.author));
+        this.#textChanged(effect.documentId, effect.changes, effect.author);
         break;
       case 'document-changed':
-        this.#valuesChanged(effect.documentId, effect.changes, this.authorOf(effect.author));
+        this.#valuesChanged(effect.documentId, effect.changes, effect.author);
         break;
       case 'beginning-came':
         this.#seams.came(effect.documentId, effect.author, this.#clock.monotonicMs());
@@ -303,13 +308,13 @@ export class SpaceDocuments {
       default:
     }
   }
-  #textChanged(documentId: DocumentId, changes: readonly TextChange[], author?: Profile): void {
-    this.#texts.get(documentId)?.notify(changes, author);
-    this.changed(documentId, { type: 'text', local: false, changes });
+  #textChanged(documentId: DocumentId, changes: readonly TextChange[], author?: ReplicaId): void {
+    this.#texts.get(documentId)?.notify(changes, author && this.authorOf(author));
+    this.changed(documentId, { type: 'text', local: false, changes, author });
   }
-  #valuesChanged(documentId: DocumentId, changes: readonly DocumentChange[], author?: Profile): void {
-    this.#values.get(documentId)?.notify(changes, author);
-    this.changed(documentId, { type: 'values', local: false, changes });
+  #valuesChanged(documentId: DocumentId, changes: readonly DocumentChange[], author?: ReplicaId): void {
+    this.#values.get(documentId)?.notify(changes, author && this.authorOf(author));
+    this.changed(documentId, { type: 'values', local: false, changes, author });
   }
 
   /** The driver has replaced `previous`. Editors keep their caret and what they can undo. */

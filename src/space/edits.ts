@@ -82,6 +82,10 @@ export class Edits {
     this.#due.clear();
   }
 
+  get isWritable(): boolean {
+    return !this.isClosed && !this.documents.driver.replica.isReader && !this.#isRemoved();
+  }
+
   /** Runs `edit`, or throws the reason why nothing can be written. */
   run<Result>(edit: () => Result): Result {
     if (this.isClosed) throw new SpaceClosed();
@@ -117,6 +121,12 @@ export class Edits {
       throw new TypeError(
         'atomically() covers the values of one document; edit texts and other documents after it',
       );
+  }
+
+  /** Calls `subscriber` as after a change. */
+  notifySoon(subscriber: Subscriber): void {
+    if (this.#depth === 0 && this.#due.size === 0) queueMicrotask(() => this.#deliver());
+    if (!this.#isClosed) this.#due.add(subscriber);
   }
 
   /** For as long as the space is open. */

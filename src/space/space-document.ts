@@ -1,6 +1,7 @@
 /** A document of a space, known by its name, as programs use it. */
 import { checkArgumentCount, checkKnown } from '../base/arguments.ts';
-import type { DocumentId } from '../base/ids.ts';
+import type { DocumentId, ReplicaId } from '../base/ids.ts';
+import { isEqual } from '../base/sharing.ts';
 import type { Document } from '../crdt/document/document.ts';
 import type { DocumentCounter } from '../crdt/document/handles/counter.ts';
 import type { DocumentChange } from '../crdt/document/messages.ts';
@@ -10,11 +11,15 @@ import { checkFunction, type Edits, type Subscriber } from './edits.ts';
 import { HeldValues } from './held-values.ts';
 import { SpaceText } from './space-text.ts';
 import type { Participant } from './transactions.ts';
-import { Collection, type CollectionOptions } from './values/collection.ts';
+import { withoutLayout, type ValueChange } from './values/collection-changes.ts';
+import { Collection, type CollectionOptions, type InputOf, type RecordOf } from './values/collection.ts';
 import { exposeContent } from './values/content.ts';
 import { PathBinding } from './values/path-binding.ts';
+import type { RecordHistory } from './values/record-history.ts';
+import { RecordLens, type RecordSchema } from './values/record-schema.ts';
+import { deleteSurplusCopies, isCopiesKey, withCopies } from './values/restored-items.ts';
 import { shownChanges } from './values/shown-changes.ts';
-import { MapSnapshot } from './values/snapshot.ts';
+import { collection, MapSnapshot, type RecordsSnapshot } from './values/snapshot.ts';
 import { SpaceMap } from './values/space-map.ts';
 import type {
   CollectionName,
@@ -28,11 +33,32 @@ import type {
 } from './values/typed.ts';
 import { UndoStacks } from './values/undo.ts';
 
+/** The device that has signed a change. */
+export interface Author {
+  readonly deviceId: string;
+  /** What it calls itself now, by `presence.set({ name })`. Any device can choose any name. */
+  readonly name: string | undefined;
+  /** It is this device, in any of its tabs. */
+  readonly mine: boolean;
+}
+
+/** @internal */
+export interface DocumentHost {
+  textIdOf(name: string): DocumentId;
+  /** Called if what is shown here is not what is stored. */
+  readonly spoilt: () => void;
+  /** Of a log; by default of our own. */
+  authorOf(replicaId?: ReplicaId): Author | undefined;
+  history(): Promise<RecordHistory>;
+}
+
 /**
- * What has changed in one value. If the whole document was replaced, as after a removal, `path` and
+ * What has changed in one value. A field of a record has the path `[collection, id, field]`. If the whole document was replaced, as after a removal, `path` and
  * `changes` are empty.
  */
-export interface SpaceChange extends DocumentChange {
+export interface SpaceChange extends ValueChange {
+  /** Undefined if the whole document was replaced. */
+  readonly author: Author | undefined;
   /** It was made through this open space. Another tab of the same device is not local. */
   readonly local: boolean;
 }
@@ -43,6 +69,8 @@ export interface ChangeEvent {
   readonly changes: readonly SpaceChange[];
   /** There are changes, and all of them are local. */
   readonly local: boolean;
+  /** The author of all of them, if that is one device. */
+  readonly author: Author | undefined;
 }
 
 /** As in `document.set('title', 'Trip')`, which only asks for a set. */
@@ -75,7 +103,7 @@ export class SpaceDocument<Shape = unknown> {
   readonly name: string;
   readonly #edits: Edits;
   readonly #values: ValuesSession;
-  readonly #textIdOf: (name: string) => DocumentId;
+  readonly #host: DocumentHost;
   readonly #held: HeldValues;
   readonly #texts = new Map<string, SpaceText>();
   readonly #snapshot = new MapSnapshot();
@@ -100,23 +128,28 @@ export class SpaceDocument<Shape = unknown> {
     end: () => this.#store(),
   };
   #isReverting = false;
+  /** The edits of the open transaction. */
+  #editCount = 0;
+  /** The stored paths of texts and of records of copies that others have changed; undefined for all. */
+  #restored: (readonly string[])[] | undefined;
+  /** Runs before the subscribers, so that they do not see what two undos have restored twice. */
+  readonly #tidier: Subscriber = {
+    notify: () => {
+      const document = this.#document;
+      const found = withCopies(document.containers, this.#restored);
+      this.#restored = [];
+      if (found.length > 0 && this.#edits.isWritable)
+        this.withoutUndo(() => found.forEach(one => deleteSurplusCopies(document, one)));
+    },
+  };
 
-  /**
-   * `spoilt`: called if what is shown here is not what is stored.
-   * @internal
-   */
-  constructor(
-    name: string,
-    edits: Edits,
-    documentId: DocumentId,
-    textIdOf: (name: string) => DocumentId,
-    spoilt: () => void,
-  ) {
+  /** @internal */
+  constructor(name: string, edits: Edits, documentId: DocumentId, host: DocumentHost) {
     this.name = name;
     this.#edits = edits;
     this.#values = edits.documents.valuesOf(documentId);
-    this.#textIdOf = textIdOf;
-    this.#held = new HeldValues(this.#values, spoilt);
+    this.#host = host;
+    this.#held = new HeldValues(this.#values, host.spoilt);
     exposeContent(this);
     edits.follow(documentId, changed => this.#receive(changed));
   }
@@ -158,6 +191,8 @@ export class SpaceDocument<Shape = unknown> {
     }
     this.#edits.checkConfinement(this.#values.documentId);
     this.#edits.transactions.join(this.#participant);
+    // A loop that writes far too much is stopped early.
+    if (++this.#editCount % 4096 === 0) this.#held.check();
     edit();
   }
   #savepoint(): Savepoint {
@@ -172,54 +207,93 @@ export class SpaceDocument<Shape = unknown> {
     };
   }
   #store(): void {
+    this.#editCount = 0;
     this.#held.end();
     if (!this.#isReverting) this.#undo.edited();
   }
 
+  /**
+   * Ordered records whose type is that of `schema`. It refuses a wrong write here, fills defaults on reading, and hides
+   * the records that do not fit, also in this document's snapshot.
+   */
+  collection<Schema extends RecordSchema>(
+    name: CollectionName<Shape>,
+    options: CollectionOptions<RecordOf<Schema>> & { readonly schema: Schema },
+  ): Collection<RecordOf<Schema>, InputOf<Schema>>;
   /** Ordered records with ids, such as the items of a to-do list. In a snapshot they are an array. */
   collection<Name extends CollectionName<Shape>>(
     name: Name,
-    options: CollectionOptions<RecordAt<Shape, Name>> = {},
-  ): Collection<RecordAt<Shape, Name>> {
-    checkKnown('document.collection()', options, ['texts']);
+    options?: CollectionOptions<RecordAt<Shape, Name>>,
+  ): Collection<RecordAt<Shape, Name>>;
+  collection(name: string, options: object = {}): unknown {
+    checkKnown('document.collection()', options, ['texts', 'schema', 'storedAs']);
+    const {
+      texts = [],
+      schema,
+      storedAs,
+    } = options as CollectionOptions & { readonly schema?: RecordSchema };
+    if (!Array.isArray(texts))
+      throw new TypeError(`texts must be an array of fields' names, such as ['body']; got ${typeof texts}`);
+    const map = this.#root.map(name);
+    const records = this.#recordsOf(name);
+    const hasLens = schema !== undefined || storedAs !== undefined;
+    const last = records.lens;
+    if (hasLens && !(last && last.schema === schema && isEqual(last.storedAs, storedAs ?? {}))) {
+      records.lens = new RecordLens(schema, storedAs ?? {}, last);
+      this.#snapshot.refresh(name);
+      // Views that have read the snapshot must read it again.
+      if (last === undefined) this.#replaced();
+    }
+    this.#snapshot.prefer(name, collection);
     const host = {
-      root: this.#root,
       atomically: <Result>(edits: () => Result) => this.atomically(edits),
       undo: this.#undo,
+      history: () => this.#host.history(),
     };
-    return new Collection(host, name, options.texts ?? []);
+    return new Collection(host, map, records, texts, hasLens ? records.lens : undefined);
+  }
+  #recordsOf(name: string): RecordsSnapshot {
+    return this.#snapshot.readerAt(name, collection) as RecordsSnapshot;
+  }
+  #replaced(): void {
+    this.#queue({ path: [], kind: 'map', changes: [], local: false, author: undefined });
+    for (const subscriber of this.#queues.keys()) this.#edits.notifySoon(subscriber);
+  }
+  #opened<Handle extends { readonly path: readonly string[] }>(handle: Handle, kind: string): Handle {
+    this.#snapshot.prefer(handle.path[0] as string, kind);
+    return handle;
   }
   /** A map of plain values, and of further maps, lists and the rest. */
   map<Name extends NameOf<Shape, 'map'>>(name: Name): MapAt<Shape, Name> {
     checkOnlyName('map', arguments);
-    return this.#root.map(name) as unknown as MapAt<Shape, Name>;
+    return this.#opened(this.#root.map(name), 'map') as unknown as MapAt<Shape, Name>;
   }
   /** A list of plain values that can be moved. */
   list<Name extends NameOf<Shape, 'list'>>(name: Name): ListAt<Shape, Name> {
     checkOnlyName('list', arguments);
-    return this.#root.list(name) as ListAt<Shape, Name>;
+    return this.#opened(this.#root.list(name), 'list') as ListAt<Shape, Name>;
   }
   /** A set of plain values that come and go. */
   set<Name extends NameOf<Shape, 'set'>>(name: Name): SetAt<Shape, Name> {
     checkOnlyName('set', arguments);
-    return this.#root.orSet(name) as SetAt<Shape, Name>;
+    return this.#opened(this.#root.orSet(name), 'or-set') as SetAt<Shape, Name>;
   }
   /** A whole number to which several people can add at once. */
   counter(name: NameOf<Shape, 'counter'>): DocumentCounter {
     checkOnlyName('counter', arguments);
-    return this.#root.counter(name);
+    return this.#opened(this.#root.counter(name), 'counter');
   }
   /** A tree whose nodes have plain values and can be moved. */
   tree<Name extends NameOf<Shape, 'tree'>>(name: Name): TreeAt<Shape, Name> {
     checkOnlyName('tree', arguments);
-    return this.#root.tree(name) as TreeAt<Shape, Name>;
+    return this.#opened(this.#root.tree(name), 'tree') as TreeAt<Shape, Name>;
   }
   /** A text beside the values. It is not part of their snapshots or undo. */
   text(name: string): SpaceText {
     checkOnlyName('text', arguments);
     let text = this.#texts.get(name);
     if (text === undefined) {
-      text = new SpaceText(this.#edits, this.#textIdOf(name));
+      text = new SpaceText(this.#edits, this.#host.textIdOf(name));
       this.#texts.set(name, text);
       this.#edits.follow(text.session.documentId, changed => this.#receive(changed, name));
     }
@@ -289,8 +363,13 @@ export class SpaceDocument<Shape = unknown> {
     const subscriber: Subscriber = {
       notify: () => {
         const changes = this.#queues.get(subscriber)?.splice(0);
-        if (changes !== undefined)
-          notify({ changes, local: changes.length > 0 && changes.every(({ local }) => local) });
+        if (changes === undefined) return;
+        const author = changes[0]?.author;
+        notify({
+          changes,
+          local: changes.length > 0 && changes.every(({ local }) => local),
+          author: changes.every(one => one.author?.deviceId === author?.deviceId) ? author : undefined,
+        });
       },
     };
     this.#queues.set(subscriber, []);
@@ -301,17 +380,37 @@ export class SpaceDocument<Shape = unknown> {
   #receive(changed: Changed, name?: string): Iterable<Subscriber> {
     const { local } = changed;
     if (changed.type === 'text') {
-      if (name !== undefined) this.#queue({ path: [name], kind: 'text', changes: changed.changes, local });
+      if (name !== undefined)
+        this.#queue({
+          path: [name],
+          kind: 'text',
+          changes: changed.changes,
+          local,
+          author: this.#host.authorOf(changed.author),
+        });
     } else if (name === undefined && !local) {
-      if (changed.changes.length === 0 && this.#known !== this.#values.document)
-        this.#queue({ path: [], kind: 'map', changes: [], local });
-      this.#changed(changed.changes, local);
+      if (changed.changes.length === 0 && this.#known !== this.#values.document) this.#replaced();
+      for (const { path, kind } of changed.changes)
+        if (kind === 'text' || path.some(isCopiesKey)) {
+          this.#restored?.push(path);
+          this.#edits.notifySoon(this.#tidier);
+        }
+      this.#changed(changed.changes, local, changed.author);
     }
     return this.#queues.keys();
   }
-  #changed(changes: readonly DocumentChange[], local: boolean): void {
+  #changed(changes: readonly DocumentChange[], local: boolean, replicaId?: ReplicaId): void {
     if (this.#queues.size === 0) return;
-    for (const change of shownChanges(this.#values.document, changes)) this.#queue({ ...change, local });
+    const author = this.#host.authorOf(replicaId);
+    const recordsOf = (name: string): RecordsSnapshot => {
+      const records = this.#recordsOf(name);
+      records.viewOf(this.#root.map(name).binding.view);
+      return records;
+    };
+    for (const stored of shownChanges(this.#values.document, changes)) {
+      const change = withoutLayout(stored, recordsOf);
+      if (change !== undefined) this.#queue({ ...change, local, author });
+    }
   }
   #queue(change: SpaceChange): void {
     for (const queue of this.#queues.values()) queue.push(change);
@@ -322,6 +421,8 @@ export class SpaceDocument<Shape = unknown> {
     if (document === this.#known) return document;
     this.#known = document;
     this.#undo.record(document);
+    this.#restored = undefined;
+    this.#edits.notifySoon(this.#tidier);
     document.subscribe(({ local, changes }) => {
       if (!local) return;
       this.#undo.note(changes);

@@ -1,9 +1,10 @@
+/// <reference lib="esnext.disposable" preserve="true" />
 /**
  * An open space, as programs use it. It is the same in a browser and in Node; only the platform
  * under its runtime differs.
  */
 import { checkArgumentCount, checkKnown, signalOf } from '../base/arguments.ts';
-import { firstPageIdOf, catalogueIdOf, type DocumentId } from '../base/ids.ts';
+import { firstPageIdOf, catalogueIdOf, type DocumentId, type ReplicaId } from '../base/ids.ts';
 import { pageLengthMax } from '../base/limits.ts';
 import { Listeners } from '../base/listeners.ts';
 import { isEqual } from '../base/sharing.ts';
@@ -30,7 +31,7 @@ import { DirectoryService } from './services/directory.ts';
 import { useFiles } from './services/files.ts';
 import type { MailboxService } from './services/mailbox.ts';
 import { useNames, type NamesService } from './services/names.ts';
-import { SpaceDocument } from './space-document.ts';
+import { SpaceDocument, type Author } from './space-document.ts';
 import { SpaceText } from './space-text.ts';
 import { warnOfOtherVersions } from './services/versions.ts';
 import { spaceStatusOf, type SpaceStatus } from './status.ts';
@@ -221,16 +222,29 @@ export class Space {
     checkArgumentCount('space.document(name)', arguments, 1);
     let document = this.#named.get(name);
     if (document === undefined) {
-      document = new SpaceDocument(
-        name,
-        this.#edits,
-        namedDocumentIdOf(nobleCrypto, this.runtime.spaceId, name),
-        text => namedTextIdOf(nobleCrypto, this.runtime.spaceId, name, text),
-        () => this.#ended(),
-      );
+      const { runtime } = this;
+      const documentId = namedDocumentIdOf(nobleCrypto, runtime.spaceId, name);
+      const authorOf = (replicaId?: ReplicaId) => this.#authorOf(replicaId);
+      document = new SpaceDocument(name, this.#edits, documentId, {
+        textIdOf: text => namedTextIdOf(nobleCrypto, runtime.spaceId, name, text),
+        spoilt: () => this.#ended(),
+        authorOf,
+        history: async () =>
+          new (await import('./values/record-history.ts')).RecordHistory(runtime, documentId, authorOf),
+      });
       this.#named.set(name, document);
     }
     return document as SpaceDocument<Shape>;
+  }
+
+  #authorOf(replicaId?: ReplicaId): Author | undefined {
+    const { replica, profile } = this.runtime;
+    const deviceId =
+      replicaId === undefined ? replica.deviceId : replica.deviceOf(replica.batchLog.authorOf(replicaId));
+    if (deviceId === undefined) return undefined;
+    const mine = deviceId === replica.deviceId;
+    const name = mine && this.#names.hasName ? profile.name : this.#names.names.get(deviceId)?.name;
+    return { deviceId, name, mine };
   }
 
   /**
@@ -407,6 +421,10 @@ export class Space {
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
+  }
+  /** Closes it at the end of a block: `await using space = await openSpace()`. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
   }
   /**
    * `finish` is called when closing begins, and may still edit.

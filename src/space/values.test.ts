@@ -176,11 +176,27 @@ test('subscribers are told what changed, and whether it was local', { tags: 'res
   });
   ana.list('items').push('tea');
   ana.text('note').insert(0, 'hi');
+  const { deviceId } = heard[0][0].author;
+  const authorFor = mine => ({ deviceId, name: undefined, mine });
   const changes = local => [
-    { path: ['items'], kind: 'list', local, changes: [{ type: 'insert', index: 1, values: ['tea'] }] },
-    { path: ['note'], kind: 'text', local, changes: [{ from: 0, to: 0, insert: 'hi' }] },
+    {
+      path: ['items'],
+      kind: 'list',
+      local,
+      author: authorFor(local),
+      changes: [{ type: 'insert', index: 1, values: ['tea'] }],
+    },
+    {
+      path: ['note'],
+      kind: 'text',
+      local,
+      author: authorFor(local),
+      changes: [{ from: 0, to: 0, insert: 'hi' }],
+    },
   ];
-  expect(heard[0]).toEqual(changes(true).map(change => ({ local: true, changes: [change] })));
+  expect(heard[0]).toEqual(
+    changes(true).map(change => ({ local: true, author: authorFor(true), changes: [change] })),
+  );
   await expect.poll(() => heard[1].flatMap(event => event.changes), soon).toEqual(changes(false));
   expect(heard[1].some(({ local }) => local)).toBe(false);
 });

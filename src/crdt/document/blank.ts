@@ -3,6 +3,7 @@
  * The result differs from that of other replicas, so this is only for a copy that is then saved, as for a reader.
  */
 import type { OpId } from '../context.ts';
+import { Element } from '../list/cells.ts';
 import { List } from '../list/list.ts';
 import { ClearableRegister } from '../registers/clearable-register.ts';
 import { Text } from '../text/text.ts';
@@ -19,7 +20,9 @@ export function blankValue(leaf: unknown, id: OpId, value?: Value): void {
     if (sibling && held) Object.assign(sibling, { value: value === undefined ? null : held.with(2, value) });
   } else if (leaf instanceof List) {
     const agent = leaf.slots.known(id.replicaId);
-    if (agent !== undefined) leaf.cells.set(agent, id.counter, value ?? null);
+    const cell = agent && leaf.cells.get(agent, id.counter);
+    if (cell instanceof Element) cell.value = value ?? null;
+    else if (agent !== undefined) leaf.cells.set(agent, id.counter, value ?? null);
   } else if (leaf instanceof Text)
     for (const op of leaf.extras?.marks.ops() ?? [])
       if (op.id.replicaId === id.replicaId && op.id.counter === id.counter)

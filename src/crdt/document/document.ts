@@ -53,7 +53,7 @@ export interface LocalEdit {
   readonly container: Container;
   readonly run: () => readonly (LeafOp | MapOp)[];
   /**
-   * Absent if the value is being cleared. For lists, sets and the values of tree nodes it may be called
+   * Absent if the value is being cleared. For lists, sets, deletions of text and the values of tree nodes it may be called
    * before `run` too, and then says what is about to happen.
    */
   readonly changes: (() => readonly LeafChange[]) | undefined;

@@ -50,6 +50,7 @@ import { TwoPhaseSet } from '../sets/two-phase-set.ts';
 import { decodeTextOps, encodeTextOps } from '../text/codec.ts';
 import type { MarkChange, TextChange, TextOp } from '../text/messages.ts';
 import { lengthOf, mergeOps } from '../text/op-log.ts';
+import { sharedAuthorPrefix, unshared } from '../text/shared-insert.ts';
 import { Text } from '../text/text.ts';
 import { decodeTextState, encodeTextState } from '../text/state-codec.ts';
 import { decodeTreeOps, encodeTreeOps } from '../tree/codec.ts';
@@ -84,9 +85,9 @@ export const textKind: Kind<Text, TextOp, TextChange | MarkChange> = {
   name: 'text',
   opsVersion: 1,
   create: context => new Text(context.replicaId, context.counter, context),
-  refuse: (text, ops) => text.refuse(ops),
+  refuse: (text, ops) => text.refuse(ops.map(unshared)),
   apply: (text, ops) => {
-    const applied = text.apply(ops);
+    const applied = text.apply(ops.map(unshared));
     if (!applied.ok) return applied;
     const { changes, marks } = applied;
     return { ok: true, changes: marks === undefined ? changes : [...changes, ...marks] };
@@ -102,7 +103,8 @@ export const textKind: Kind<Text, TextOp, TextChange | MarkChange> = {
     if (!text.ok || replicas === undefined) return text;
     // A text names its own replicas. Agents that are only named have no ids.
     for (const { replicaId, end } of text.value.tree.agents.all())
-      if (end > replicas.endOf(replicaId)) return { ok: false, reason: 'counter out of range' };
+      if (!replicaId.startsWith(sharedAuthorPrefix) && end > replicas.endOf(replicaId))
+        return { ok: false, reason: 'counter out of range' };
     return text;
   },
 };

@@ -41,7 +41,8 @@ abstract class Clearable<Change> {
 
   /** Whether this register could have written `held`. */
   protected abstract isHeld(held: Value): boolean;
-  protected abstract change(): Change;
+  /** @internal */
+  abstract change(): Change;
 
   /** Removes what it holds now. No operation if that is nothing. */
   localClear(): readonly MVSetOp[] {
@@ -64,8 +65,8 @@ abstract class Clearable<Change> {
   }
 }
 
-/** The kept value of one write, with its stamp. */
-interface Stamped {
+/** @internal The kept value of one write, with its stamp. */
+export interface Stamped {
   readonly stamp: HybridTime;
   readonly value: Value;
   readonly tag: string | undefined;
@@ -104,18 +105,19 @@ export class ClearableRegister extends Clearable<RegisterChange> {
     return stampedOf(held) !== undefined;
   }
 
-  protected change(): RegisterChange {
+  /** @internal */
+  change(): RegisterChange {
     return { value: this.value };
   }
 
-  /** @internal Of the writes that nothing has overwritten, or of those of them whose tag `counts`. */
-  latest(counts?: (tag: string | undefined) => boolean): StampedWrite | undefined {
+  /** @internal Of the writes that nothing has overwritten. */
+  latest(): StampedWrite | undefined {
     let latest: StampedWrite | undefined;
     // They are in the order of replica ids, so of two equal stamps the one with the higher id
     // counts as later.
     for (const { value, dot } of this.register.siblings.siblings()) {
       const stamped = stampedOf(value);
-      if (stamped === undefined || counts?.(stamped.tag) === false) continue;
+      if (stamped === undefined) continue;
       if (latest === undefined || compareHybridTime(stamped.stamp, latest.stamp) >= 0)
         latest = { stamp: stamped.stamp, value: stamped.value, tag: stamped.tag, id: dot };
     }
@@ -139,12 +141,14 @@ export class ClearableMVRegister extends Clearable<ValuesChange> {
     return aloneOf(held) !== undefined;
   }
 
-  protected change(): ValuesChange {
+  /** @internal */
+  change(): ValuesChange {
     return { values: this.values() };
   }
 }
 
-function stampedOf(held: Value): Stamped | undefined {
+/** @internal */
+export function stampedOf(held: Value): Stamped | undefined {
   if (!isList(held) || held.length > 4) return undefined;
   const [wallMs, logical, value, tag] = held;
   if (tag !== undefined && typeof tag !== 'string') return undefined;

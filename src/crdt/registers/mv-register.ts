@@ -36,10 +36,14 @@ export class MVRegister {
 
   /** Overwrites everything that it holds now. */
   localSet(value: Value): readonly MVSetOp[] {
+    return this.localSetOver(value, this.siblings.overwrittenBy(this.#context.replicaId));
+  }
+
+  /** @internal Overwrites only this replica's own write, and `overwrites` of others. */
+  localSetOver(value: Value, overwrites: readonly OpId[]): readonly MVSetOp[] {
     const copy = storable(value);
     const { replicaId } = this.#context;
     const id = drawId(this.#context, this.siblings.context.get(replicaId) ?? 0);
-    const overwrites = this.siblings.overwrittenBy(replicaId);
     const ops: readonly MVSetOp[] = [{ type: 'set', id, value: copy, overwrites }];
     const applied = this.apply(ops);
     assert(applied.ok, 'a write made here breaks no rule');

@@ -93,6 +93,14 @@ export class ORSet {
       : this.#make({ type: 'remove', id: this.#draw(), dots: [...element.dots] });
   }
 
+  /** @internal Removes only this replica's addition. */
+  localRetract(value: Value): readonly ORSetOp[] {
+    const { replicaId: self, forebears } = this.#context;
+    const own = [self, ...(forebears?.(self) ?? [])];
+    const dots = this.elements.get(valueKey(value))?.dots.filter(({ replicaId }) => own.includes(replicaId));
+    return dots?.length ? this.#make({ type: 'remove', id: this.#draw(), dots }) : [];
+  }
+
   /** Removes everything that is here, as one operation. */
   localClear(): readonly ORSetOp[] {
     if (this.size === 0) return [];

@@ -29,6 +29,8 @@ export class IdListView<Item> {
   #stored: (Row<Item> | undefined)[] = [];
   /** Invariant: the rows of `#stored` that are shown, in that order. */
   #shown: Row<Item>[] = [];
+  /** The ids that the list has more than once. */
+  readonly #repeated = new Set<Value>();
   #items: readonly Item[] | undefined;
   #isStale = true;
 
@@ -54,6 +56,9 @@ export class IdListView<Item> {
   /** Whether it is in the list, shown or not. */
   has(id: string): boolean {
     return this.#rows.has(id);
+  }
+  isRepeated(id: string): boolean {
+    return this.#repeated.has(id);
   }
   isShown(id: string): boolean {
     return this.#rows.get(id)?.isShown === true;
@@ -95,10 +100,10 @@ export class IdListView<Item> {
 
   /** False if the list must be read again. Collections and catalogues only insert single ids, and move them. */
   #patch(change: ListChange): boolean {
-    // Any change may decide which of two equal ids is the first.
-    if (this.#stored.length > this.#rows.size) return false;
     if (change.type === 'move') {
-      const [row] = this.#stored.splice(change.from, 1) as [Row<Item>];
+      const [row] = this.#stored.splice(change.from, 1);
+      // The move may decide which of two equal ids is the first.
+      if (row === undefined || this.#repeated.has(row.id)) return false;
       this.#show(row, false);
       this.#insert(row, change.to);
       return true;
@@ -136,8 +141,10 @@ export class IdListView<Item> {
     const last = this.#rows;
     this.#rows = new Map();
     this.#shown = [];
+    this.#repeated.clear();
     this.#stored = ids.map(id => {
-      if (typeof id !== 'string' || this.#rows.has(id)) return undefined;
+      if (typeof id !== 'string') return undefined;
+      if (this.#rows.has(id)) return void this.#repeated.add(id);
       const row = last.get(id) ?? { id, isShown: false, item: undefined, isStale: true };
       this.#rows.set(id, row);
       row.isShown = this.#isShown(id);

@@ -66,7 +66,7 @@ export function positionOf(id: string): MessagePosition | undefined {
 }
 
 /** The stream in which versions up to 1.5 may have marked `id`: they took any last number for a position. */
-export function earlierPositionOf(id: string): MessagePosition | undefined {
+export function earlierPositionOf(id: string): Omit<MessagePosition, 'previous'> | undefined {
   const [, stream, sequence] = /^(outbox:.+\/)(\d{1,15})$/.exec(id) ?? [];
   return stream === undefined ? undefined : { stream, sequence: Number(sequence) };
 }

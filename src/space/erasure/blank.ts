@@ -27,22 +27,21 @@ import type { GSetOp, ORSetOp, TwoPhaseSetOp } from '../../crdt/sets/messages.ts
 import { ORSet } from '../../crdt/sets/or-set.ts';
 import { TwoPhaseSet } from '../../crdt/sets/two-phase-set.ts';
 import type { TextOp } from '../../crdt/text/messages.ts';
+import { sharedInsertOp, unshared } from '../../crdt/text/shared-insert.ts';
 import { Text } from '../../crdt/text/text.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
 import { counterpartOf, erasedNameOf, isErasedName } from '../../replica/documents/erased-names.ts';
-import { cellOf, isNoDeletion } from '../values/cells.ts';
-import { isReplaced, keyOf, remainingValue } from '../values/slots.ts';
+import { cellIn, cellOf, isNoDeletion } from '../values/cells.ts';
+import { isReplaced, keyOf } from '../values/slots.ts';
 import { blankYjs } from './blank-yjs.ts';
 import { hashOf } from '../../replica/documents/note-id.ts';
-import { isSame, isShown, shownMarksOf } from './contents.ts';
+import { isSame, shownMarksOf } from './contents.ts';
 import { editsOf } from './offer.ts';
 import { documentChange, textChange, type Change } from './operations.ts';
 import { isCurrentFactOf } from './described.ts';
-
-/** A surrogate pair stays one, so that the same operations are valid around it. */
-const blankCharacter = (character: string): string => (character.length === 1 ? ' ' : '\u{e0020}');
+import { keptCharacters, keptValue } from './kept-values.ts';
 
 const isValue = ({ value }: MVSetOp): boolean =>
   value !== null && isNoDeletion((value as readonly Value[])[3] as string | undefined);
@@ -203,7 +202,8 @@ export class Blanker {
     const cell = register.id.kind === registerKind.code ? cellOf(register) : undefined;
     if (cell === undefined || !isValue(op)) return op;
     const held = op.value as readonly Value[];
-    if (isSame(held[2], cell.value)) return { ...op, value: held.with(2, remainingValue(register) ?? null) };
+    const kept = keptValue(register, cellIn(held));
+    if (kept !== undefined) return { ...op, value: held.with(2, kept) };
     return this.#isBase || this.#isCopy(register.id, 'guest-name') ? { ...op, value: null } : op;
   }
 
@@ -263,13 +263,10 @@ export class Blanker {
 
   /** Here and below, the value is undefined if nothing of it shows. */
   #textOp(text: Text | undefined, op: TextOp): TextOp {
-    if (op.type === 'insert') {
-      const { replicaId, counter } = op.id;
-      const blank = (character: string, at: number): string =>
-        text && isShown(text, { replicaId, counter: counter + at }) === true
-          ? character
-          : blankCharacter(character);
-      return { ...op, text: op.text.replace(/./gsu, blank) };
+    const insert = unshared(op);
+    if (insert.type === 'insert') {
+      const blank = { ...insert, text: keptCharacters(text, insert.id, insert.text) };
+      return insert === op ? blank : sharedInsertOp(op.id, blank);
     }
     if (op.type !== 'mark' || typeof op.value === 'boolean') return op;
     if (text === undefined) return { ...op, value: null };

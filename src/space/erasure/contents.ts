@@ -1,7 +1,6 @@
 /** Reads the current contents of documents, to check that an erasure preserves them. */
 import { keys } from '../../base/stored-keys.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import type { OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
@@ -14,16 +13,12 @@ import { valueKey, type Value } from '../../crdt/value.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import { isErasedName } from '../../replica/documents/erased-names.ts';
 import { updatesMap } from '../yjs/names.ts';
-import { isReplaced, remainingValue } from '../values/slots.ts';
+import { isReplaced } from '../values/slots.ts';
+import { cellOf } from '../values/cells.ts';
+import { keptValue } from './kept-values.ts';
 
 export const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && valueKey(a) === valueKey(b));
-
-/** Undefined if the text does not know this character. */
-export function isShown({ tree }: Text, { replicaId, counter }: OpId): boolean | undefined {
-  const run = tree.agents.find(replicaId, counter);
-  return run < 0 ? undefined : tree.runs.visible[run] !== 0;
-}
 
 /** The `valueKey` of the name and value of each mark that shows. */
 export const shownMarksOf = (text: Text): Set<string> =>
@@ -45,7 +40,8 @@ function shownBy(leaf: unknown, container?: Container): unknown {
       : leaf.toArray();
   if (leaf instanceof ORSet || leaf instanceof ClearableMVRegister) return leaf.values();
   if (leaf instanceof Tree) return [...leaf.walk('root')].map(({ id, depth }) => [depth, ...leaf.values(id)]);
-  return leaf instanceof ClearableRegister && container !== undefined ? remainingValue(container) : undefined;
+  const cell = leaf instanceof ClearableRegister ? cellOf(container) : undefined;
+  return container && cell && [cell, ...(cell.rivals ?? [])].map(one => keptValue(container, one));
 }
 
 /** Leaves out what a program has replaced, what lies under an erased name, and maps whose keys an erasure replaces. */

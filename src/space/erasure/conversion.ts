@@ -28,6 +28,7 @@ import { clashesWith, ignoresForks, rivalsFor } from './forks.ts';
 import { redo } from './redo.ts';
 import { separateVersions, viewsOf } from './spliced-words.ts';
 import type { Text } from '../../crdt/text/text.ts';
+import { unshared } from '../../crdt/text/shared-insert.ts';
 
 export interface ConversionContext {
   readonly spaceId: SpaceId;
@@ -272,6 +273,6 @@ function isUnknown(change: Change): boolean {
   if (change.type === 'unknown') return true;
   if (change.type === 'text') return change.ops.some(({ type }) => type === 'unknown');
   return change.batch.entries.some(
-    entry => entry.type === 'unread' || entry.ops.some(({ type }) => type === 'unknown'),
+    entry => entry.type === 'unread' || entry.ops.some(op => op.type === 'unknown' && unshared(op) === op),
   );
 }

@@ -11,7 +11,7 @@ import { type OpId, opKey } from '../../crdt/context.ts';
 import { type EditEntry, pathOf } from '../../crdt/document/messages.ts';
 import { isOverwritten } from '../pages/conflicts.ts';
 import { hashOf, noteIdOf } from '../../replica/documents/note-id.ts';
-import { isShown } from './contents.ts';
+import { isShown } from './kept-values.ts';
 import { editsOf } from './offer.ts';
 import { type Editor, remove } from './tidy.ts';
 import type { Described } from './described.ts';

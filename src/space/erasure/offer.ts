@@ -12,7 +12,8 @@ import type { Text } from '../../crdt/text/text.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import { hashOf, noteIdOf } from '../../replica/documents/note-id.ts';
-import { isSame, isShown, treesOf } from './contents.ts';
+import { isSame, treesOf } from './contents.ts';
+import { isShown } from './kept-values.ts';
 import { byDocument, type Change } from './operations.ts';
 
 interface Sides {

@@ -10,6 +10,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import { FixedBinding } from '../../crdt/document/handles/handle.ts';
 import { DocumentMap } from '../../crdt/document/handles/map.ts';
 import { mapCode } from '../../crdt/document/kinds.ts';
+import { erasedNameOf, isErasedName } from '../../replica/documents/erased-names.ts';
 import { noteIdOf } from '../../replica/documents/note-id.ts';
 import { guestErasures } from '../../services/guest-links/erasing.ts';
 import { isCollection, liveIds, partsOf } from '../values/collection-layout.ts';
@@ -112,7 +113,7 @@ function tidyFiles(editor: Editor): void {
 /** The deleted records of programs' collections, which only a flag hides. */
 function tidyCollections(editor: Editor, id: DocumentId): void {
   const document = editor.space.documents.document(id);
-  for (const name of document.keys().filter(key => isCollection(document.map(key)))) {
+  for (const name of document.keys().filter(key => isCollection(document.containers.child(key, mapCode)))) {
     const { order, records, deleted } = partsOf(document.map(name));
     const live = new Set<unknown>(liveIds(order.toArray(), deleted.values()));
     // First out of the order, so that no state in between shows a part of a record.
@@ -120,6 +121,11 @@ function tidyCollections(editor: Editor, id: DocumentId): void {
       if (!live.has(order.get(index))) editor.transact(id, () => void order.delete(index));
     // Also what an absent device has written into a record that an earlier erasure removed.
     for (const key of records.keys()) if (!live.has(key)) editor.transact(id, () => void records.delete(key));
-    for (const flag of deleted.values()) editor.transact(id, () => void deleted.remove(flag));
+    // A hash stays, so that `ensure` never adds the record again.
+    for (const flag of deleted.values().filter(one => !isErasedName(one)))
+      editor.transact(id, () => {
+        deleted.add(erasedNameOf(flag));
+        deleted.remove(flag);
+      });
   }
 }

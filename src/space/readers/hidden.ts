@@ -30,10 +30,11 @@ import { blankYjs } from '../erasure/blank-yjs.ts';
 import { idsIn, isSame, shownMarksOf, treesOf } from '../erasure/contents.ts';
 import { containersAt, isCurrentFactOf, ofDeletedNodes, type Described } from '../erasure/described.ts';
 import { conflictType } from '../pages/conflicts.ts';
-import { cellOf } from '../values/cells.ts';
-import { collectionKeys, isCollection, liveIds, partsOf } from '../values/collection-layout.ts';
-import { isReplaced, remainingValue } from '../values/slots.ts';
+import { cellIn, cellOf, writesIn } from '../values/cells.ts';
+import { collectionKeys, isCollection, isRandomId, liveIds, partsOf } from '../values/collection-layout.ts';
+import { isReplaced } from '../values/slots.ts';
 import { hiddenName } from './omissions.ts';
+import { keptValue } from '../erasure/kept-values.ts';
 
 /** Deleted content that a writer can bring back. */
 export interface Hidden {
@@ -142,9 +143,6 @@ export function whollyHidden(
   return hidden;
 }
 
-const writesIn = ({ loadedLeaf: leaf }: Container) =>
-  leaf instanceof ClearableRegister ? leaf.register.siblings.siblings() : [];
-
 /** Takes the values out of the registers in there. They keep what later writes refer to. */
 function blank(container: Container): void {
   for (const { dot } of writesIn(container)) blankValue(container.loadedLeaf, dot);
@@ -195,9 +193,16 @@ function plainKeyOf(container: Container): Hidden[] {
 /** Also what lies inside deleted content: that stays hidden when the rest comes back. */
 function* hiddenInMap(document: Document, container: Container, isProgram: boolean): Iterable<Hidden> {
   const map = new DocumentMap(new FixedBinding(document, container));
-  if (isCollection(map)) {
+  if (isCollection(container)) {
     const { order, deleted } = partsOf(map);
-    const live = new Set(liveIds(order.toArray(), deleted.values()));
+    const ids = order.toArray();
+    const live = new Set(liveIds(ids, deleted.values()));
+    // An id that a program chose is content. Its flag is a hash.
+    for (const [index, id] of ids.entries()) {
+      if (typeof id !== 'string' || live.has(id) || isRandomId(id)) continue;
+      const [list, element] = [order.crdt, order.idAt(index)];
+      yield { name: nameOf(container, opKey(element)), content: '', hide: () => blankValue(list, element) };
+    }
     for (const record of container.child(collectionKeys.records, mapCode)?.sortedChildren() ?? [])
       if (record.edited && !live.has(record.id.key)) yield dropped(document, record);
   }
@@ -244,14 +249,15 @@ function* hiddenInTree(tree: Tree, container: Container, isProgram: boolean): It
  */
 function* overwrittenIn(container: Container): Iterable<Hidden> {
   const cell = cellOf(container);
-  const remaining = remainingValue(container) ?? null;
   for (const { dot, value: held } of cell === undefined ? [] : writesIn(container)) {
     if (held === null) continue;
     const written = (held as readonly Value[])[2];
-    const value = isSame(written, cell?.value) ? remaining : null;
+    const value = keptValue(container, cellIn(held)) ?? null;
     if (isSame(written, value)) continue;
     const hide = (): void => blankValue(container.loadedLeaf, dot, value);
-    yield { name: nameOf(container, opKey(dot)), content: valueKey(value), isAlwaysHidden: true, hide };
+    // Deleting more of a text's seed gives readers nothing that they lack.
+    const content = cell?.type === 'text' ? '' : valueKey(value);
+    yield { name: nameOf(container, opKey(dot)), content, isAlwaysHidden: true, hide };
   }
 }
 

@@ -4,30 +4,41 @@
  */
 import { toBase64Url, utf8 } from '../../base/bytes.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import type { HybridTime } from '../../clocks/hybrid-logical-clock.ts';
+import { compareHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
+import { isEqual } from '../../base/sharing.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
-import type { ClearableRegister } from '../../crdt/registers/clearable-register.ts';
+import { stampedOf, type ClearableRegister } from '../../crdt/registers/clearable-register.ts';
 import type { Value } from '../../crdt/value.ts';
 
 /** @internal */
 export interface Cell {
-  /** `shared`: written without a tag, so another kind under the same key may hide it (DOC2). */
-  readonly type: 'value' | 'deleted' | 'shared';
-  /** For a deletion, the code of the kind that it has deleted. */
+  /** `shared`: written without a tag, so another kind under the same key may hide it (DOC2). `text`: see converted-text.ts. */
+  readonly type: 'value' | 'deleted' | 'shared' | 'text';
+  /** For a deletion, the code of the kind that it has deleted. For a text, its seed. */
   readonly value: Value;
   /** Empty for a value that nothing can edit in place. */
   readonly generation: string;
   /** It was written over a deletion. */
   readonly isRevival?: boolean;
-  /** When it was written. */
-  readonly stamp?: HybridTime;
+  /** Its rank among concurrent writes. A new value has the time of its writing. */
+  readonly stamp?: HybridTime | undefined;
+  /** It stands for an earlier value, so it also loses to a deletion of that value or of a later one. */
+  readonly isRanked?: boolean;
+  /** For a text: the concurrent writes that are yet to be merged into it, the latest last. */
+  readonly rivals?: readonly WrittenCell[];
 }
 
-/** The first letter of a tag. These are stored. Never change them. */
-const letters = { value: 'v', revival: 'r', deleted: 'd', shared: 's' } as const;
+/** @internal */
+export type WrittenCell = Cell & { readonly stamp: HybridTime };
+
+/** Below that of every edit. */
+export const firstStamp: HybridTime = { wallMs: 0, logical: 0 };
+
+/** The first letter of a tag, in upper case for a ranked cell. These are stored. Never change them. */
+const letters = { value: 'v', revival: 'r', deleted: 'd', shared: 's', text: 't' } as const;
 /** Any writer can store any tag, and a generation becomes part of a key. */
-const tagPattern = /^[vrds][\w.-]{0,28}$/;
+const tagPattern = /^[vrdsVRST][\w.-]{0,28}$/;
 
 /** @internal */
 export const isNoDeletion = (tag: string | undefined): boolean => tag?.startsWith(letters.deleted) !== true;
@@ -59,12 +70,11 @@ export function generationAfter(deleted: Cell | undefined, isUsed: (generation: 
 }
 
 /**
- * Of concurrent writes, the latest value. It wins over deletions, which have not seen it.
+ * One write of a register, as that stores it.
  * @internal
  */
-export function cellOf(register: Container | undefined): Cell | undefined {
-  const leaf = register?.loadedLeaf as ClearableRegister | undefined;
-  const write = leaf?.latest(isNoDeletion) ?? leaf?.latest();
+export function cellIn(held: Value): WrittenCell | undefined {
+  const write = stampedOf(held);
   if (write === undefined) return undefined;
   const { value, tag, stamp } = write;
   // Every device derives the same generation from an untagged write, so concurrent edits of it merge.
@@ -75,24 +85,78 @@ export function cellOf(register: Container | undefined): Cell | undefined {
       value,
       generation: `${stamp.wallMs.toString(36)}.${stamp.logical.toString(36)}`,
     };
-  const letter = tag.charAt(0);
-  const type = letter === letters.deleted ? 'deleted' : letter === letters.shared ? 'shared' : 'value';
-  return { type, value, stamp, generation: tag.slice(1), isRevival: letter === letters.revival };
+  const letter = tag.charAt(0).toLowerCase();
+  const type =
+    letter === letters.deleted
+      ? 'deleted'
+      : letter === letters.shared
+        ? 'shared'
+        : letter === letters.text
+          ? 'text'
+          : 'value';
+  return {
+    type,
+    value,
+    stamp,
+    generation: tag.slice(1),
+    isRevival: letter === letters.revival,
+    isRanked: letter !== tag[0],
+  };
 }
 
+/** @internal */
+export const outranks = (deletion: Cell | undefined, { isRanked, stamp = firstStamp }: Cell): boolean =>
+  isRanked === true && compareHybridTime(deletion?.stamp ?? firstStamp, stamp) > 0;
+
 /**
- * `undefined` clears the register, so that the key shows what was edited under it before any cell.
+ * Of concurrent writes, the latest value. It wins over deletions, which have not seen it. A text wins over plain values.
  * @internal
  */
-export function writeCell(document: Document, register: Container, cell: Cell | undefined): void {
+export function winnerOf(writes: readonly { readonly value: Value }[]): WrittenCell | undefined {
+  if (writes.length === 1) return cellIn(writes[0]?.value ?? null);
+  // They are in the order of replica ids, which decides between equal stamps.
+  const cells = writes
+    .flatMap(({ value }) => cellIn(value) ?? [])
+    .sort((a, b) => compareHybridTime(a.stamp, b.stamp));
+  const deletion = cells.findLast(({ type }) => type === 'deleted');
+  const values = cells.filter(cell => cell.type !== 'deleted' && !outranks(deletion, cell));
+  const [last, text] = [values.at(-1), values.findLast(({ type }) => type === 'text')];
+  if (text === undefined) return last ?? deletion;
+  const rivals = values.filter(cell =>
+    cell.type === 'text'
+      ? cell.generation === text.generation && !isEqual(cell.value, text.value)
+      : cell === last && typeof cell.value === 'string' && (!cell.isRanked || outranks(cell, text)),
+  );
+  return rivals.length > 0 ? { ...text, rivals } : text;
+}
+
+/** @internal */
+export const writesIn = (register: Container | undefined) =>
+  (register?.loadedLeaf as ClearableRegister | undefined)?.register.siblings.siblings() ?? [];
+
+/** @internal */
+export const cellOf = (register: Container | undefined): WrittenCell | undefined =>
+  register && winnerOf(writesIn(register));
+
+/**
+ * What `register` stores for `cell`.
+ * @internal
+ */
+export function heldFor(document: Document, register: Container, cell: Cell): Value {
+  const isRevival = cell.type === 'value' && cellOf(register)?.type === 'deleted';
+  const letter = letters[isRevival ? 'revival' : cell.type];
+  const { wallMs, logical } =
+    cell.stamp ??
+    document.context.stamp((register.loadedLeaf as ClearableRegister | undefined)?.latest()?.stamp);
+  return [wallMs, logical, cell.value, (cell.isRanked ? letter.toUpperCase() : letter) + cell.generation];
+}
+
+/** @internal */
+export function writeCell(document: Document, register: Container, cell: Cell): void {
   const leaf = register.leaf(document.context) as ClearableRegister;
-  const isRevival = cell?.type === 'value' && cellOf(register)?.type === 'deleted';
   document.edit(
     register,
-    () =>
-      cell === undefined
-        ? leaf.localClear()
-        : leaf.localSet(cell.value, letters[isRevival ? 'revival' : cell.type] + cell.generation),
-    () => [{ value: cell?.value }],
+    () => leaf.register.localSet(heldFor(document, register, cell)),
+    () => [{ value: cell.value }],
   );
 }

@@ -5,7 +5,10 @@
  * is never emptied while history lasts. It exists while its id is in the order and not flagged as deleted, and
  * neither an edit nor a move writes that flag.
  */
+import type { Container } from '../../crdt/document/container.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
+import { listKind } from '../../crdt/document/kinds.ts';
+import { erasedNameOf } from '../../replica/documents/erased-names.ts';
 
 /** These names are stored. Never change them. */
 export const collectionKeys = {
@@ -13,11 +16,19 @@ export const collectionKeys = {
   order: 'peerloom:order',
   /** A map of each id to the map of that record's fields. */
   records: 'peerloom:records',
-  /** An OR-Set of ids. A deletion therefore wins over an undo that has not seen it. */
+  /** An OR-Set of ids, or of their hashes. A deletion therefore wins over an undo that has not seen it. */
   deleted: 'peerloom:deleted',
 } as const;
 
-export const isCollection = (map: DocumentMap): boolean => map.has(collectionKeys.order);
+export const isCollectionKey = (key: string | undefined): boolean =>
+  (Object.values(collectionKeys) as unknown[]).includes(key);
+
+/** @internal */
+export const isCollection = (map: Container | undefined): boolean =>
+  map?.child(collectionKeys.order, listKind.code)?.present === true;
+
+/** As `add` makes them. Such an id says nothing of its record. */
+export const isRandomId = (id: string): boolean => /^[0-9a-f]{16}$/.test(id);
 
 export const partsOf = (map: DocumentMap) => ({
   order: map.list(collectionKeys.order),
@@ -28,5 +39,7 @@ export const partsOf = (map: DocumentMap) => ({
 /** The ids of the records that exist, in order. Any writer can store anything, so both lists may hold junk. */
 export function liveIds(order: readonly unknown[], deleted: readonly unknown[]): string[] {
   const skipped = new Set(deleted);
-  return [...new Set(order)].filter((id): id is string => typeof id === 'string' && !skipped.has(id));
+  return [...new Set(order)].filter(
+    (id): id is string => typeof id === 'string' && !skipped.has(id) && !skipped.has(erasedNameOf(id)),
+  );
 }

@@ -11,8 +11,11 @@ export type { DocumentText } from '../../crdt/document/handles/text.ts';
 export type { DocumentTree } from '../../crdt/document/handles/tree.ts';
 export type { DocumentChange } from '../../crdt/document/messages.ts';
 export type { Parent, Spot } from '../../crdt/tree/messages.ts';
-export type { ChangeEvent, SpaceChange, SpaceDocument } from '../space-document.ts';
-export type { AnyRecord, Collection, CollectionOptions, TextField } from './collection.ts';
+export type { Author, ChangeEvent, SpaceChange, SpaceDocument } from '../space-document.ts';
+export type { CollectionChange, ValueChange } from './collection-changes.ts';
+export type { AnyRecord, Collection, CollectionOptions, InputOf, RecordOf, TextField } from './collection.ts';
+export type { FieldChange, RecordChange } from './record-history.ts';
+export type { InvalidRecord, RecordSchema, SchemaIssue } from './record-schema.ts';
 export type {
   CollectionName,
   ListAt,

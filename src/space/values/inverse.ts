@@ -1,6 +1,6 @@
 /**
  * The inverse of each local edit. An inverse is an ordinary edit that is computed when it is needed,
- * so peers need to know nothing of undo. It leaves alone what others have overwritten since.
+ * so peers need to know nothing of undo. It takes back only its own write (UNDO1).
  */
 import { isEqual } from '../../base/sharing.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';
@@ -9,31 +9,35 @@ import type { Document, LocalEdit } from '../../crdt/document/document.ts';
 import type { DocumentList } from '../../crdt/document/handles/list.ts';
 import type { DocumentMap } from '../../crdt/document/handles/map.ts';
 import type { DocumentTree } from '../../crdt/document/handles/tree.ts';
-import { kindName, mapCode } from '../../crdt/document/kinds.ts';
+import { kindName, mapCode, registerKind } from '../../crdt/document/kinds.ts';
 import { pathOf } from '../../crdt/document/messages.ts';
 import type { ListChange } from '../../crdt/list/messages.ts';
 import type { Parent, Spot, TreeChange } from '../../crdt/tree/messages.ts';
+import type { ClearableRegister } from '../../crdt/registers/clearable-register.ts';
+import type { MVSetOp } from '../../crdt/registers/messages.ts';
+import type { SetChange } from '../../crdt/sets/messages.ts';
+import type { ORSet } from '../../crdt/sets/or-set.ts';
+import { knownText } from '../../crdt/text/deleted-text.ts';
+import { idAt as idAfter } from '../../crdt/text/id-range.ts';
+import type { TextChange, TextOp } from '../../crdt/text/messages.ts';
+import type { Text } from '../../crdt/text/text.ts';
+import { TextUndo } from '../../crdt/undo/text-undo.ts';
 import type { Value } from '../../crdt/value.ts';
-import { cellOf, writeCell, type Cell } from './cells.ts';
+import { heldFor, winnerOf, writesIn } from './cells.ts';
+import { deleteShown } from './converted-text.ts';
+import { indexesOf, isCopiesKey, noteCopy } from './restored-items.ts';
 
 /** @internal */
 export interface Step {
   /** What it may write, to keep transactions below their limit. */
   readonly value?: Value | undefined;
-  /** Takes the document each time, because a fork of the log replaces it. */
-  run(document: Document): void;
+  /** Takes the document each time, because a fork of the log replaces it. Returns true if somebody else has done the same. */
+  run(document: Document): unknown;
 }
 /** Called after the edit. The steps are run from last to first. */
-type Steps = () => readonly Step[];
-
-/**
- * A list item that an undo has put back has a new id. This maps its old id to the new one, for earlier steps.
- */
-type Successors = Map<string, OpId>;
+type Steps = (ops: ReturnType<LocalEdit['run']>) => readonly Step[];
 
 const nameOf = (id: OpId | Parent): string => (typeof id === 'string' ? id : opKey(id));
-const isSameCell = (a: Cell | undefined, b: Cell | undefined): boolean =>
-  a?.type === b?.type && a?.generation === b?.generation && isEqual(a?.value, b?.value);
 /** Paths here have the stored keys, so a step stays with the generation that its edit went into. */
 const containerAt = (document: Document, path: readonly string[]): Container =>
   path.reduce((outer, key) => outer.ensureChild(key, mapCode), document.containers);
@@ -44,25 +48,22 @@ const mapAt = (document: Document, path: readonly string[]): DocumentMap =>
  * Call this before the edit.
  * @internal
  */
-export function inverseOf(
-  document: Document,
-  { container, changes }: LocalEdit,
-  successors: Successors,
-): Steps {
+export function inverseOf(document: Document, { container, changes }: LocalEdit): Steps {
   const { key, kind } = container.id;
   const path = pathOf(container.id).slice(0, -1);
   const parent = (of = document): DocumentMap => mapAt(of, path);
+  const containerIn = (now: Document): Container => containerAt(now, path).ensureChild(key, kind);
   const isCleared = changes === undefined;
   switch (kindName(kind)) {
-    case 'register': {
-      const cell = cellOf(container);
-      return () => {
-        const written = cellOf(container);
-        const run = (now: Document): void => {
-          const register = containerAt(now, path).ensureChild(key, kind);
-          if (isSameCell(cellOf(register), written)) writeCell(now, register, cell);
-        };
-        return [{ value: cell?.value, run }];
+    case 'register':
+    case 'mv-register': {
+      const before = [...writesIn(container)];
+      return ops => {
+        const left = writesIn(container);
+        const overwritten = before.filter(({ dot }) => !left.some(one => isEqual(one.dot, dot)));
+        const written = (ops as readonly MVSetOp[])[0]?.value ?? null;
+        const run = (now: Document): void => retract(now, containerIn(now), written, overwritten);
+        return [{ value: overwritten.map(({ value }) => value), run }];
       };
     }
     case 'counter': {
@@ -76,32 +77,63 @@ export function inverseOf(
       };
     }
     case 'or-set': {
-      const set = parent().orSet(key);
-      const touched = changes?.().map(change => (change as { readonly value: Value }).value) ?? set.values();
-      const steps = touched.map((value): Step => {
-        const method = set.has(value) ? 'add' : 'remove';
-        return { value, run: now => void parent(now).orSet(key)[method](value) };
-      });
+      const touched = (changes?.() ??
+        parent()
+          .orSet(key)
+          .values()
+          .map(value => ({ value }))) as SetChange[];
+      const steps = touched.map(({ type, value }): Step => ({
+        value,
+        run(now) {
+          if (type !== 'added') return void parent(now).orSet(key).add(value);
+          const set = containerIn(now).leaf(now.context) as ORSet;
+          let isDone = false;
+          const run = () => ((isDone = true), set.localRetract(value));
+          now.edit(containerIn(now), run, () =>
+            isDone && set.has(value) ? [] : [{ type: 'removed', value }],
+          );
+        },
+      }));
       return () => steps;
     }
     case 'text': {
-      // Typing in a text is not undone here, but a text that was deleted with its key comes back.
-      const pieces = isCleared
-        ? (parent()
-            .text(key)
-            .toString()
-            .match(/.{1,10000}/gsu) ?? [])
-        : [];
-      const append = (text: ReturnType<DocumentMap['text']>, value: string) =>
-        void text.insert(text.length, value);
-      return () =>
-        pieces.reverse().map(value => ({ value, run: now => append(parent(now).text(key), value) }));
+      const text = container.leaf(document.context) as Text;
+      const [{ from, to, insert } = { from: 0, to: isCleared ? text.length : 0, insert: '' }] =
+        (changes?.() ?? []) as Partial<TextChange>[] as TextChange[];
+      const isDeletion = insert === '' && Number.isInteger(from + to) && from >= 0 && to <= text.length;
+      const restorations = (isDeletion ? knownText(text.tree, from, to) : []).flatMap(known =>
+        // In pieces, since a transaction has a limit.
+        Array.from(known.text.matchAll(/.{1,10000}/gsu), ({ 0: value, index }): Step => ({
+          value,
+          run(now) {
+            const deleted = [{ id: idAfter(known.id, index), text: value }];
+            const undo = new TextUndo(containerIn(now).leaf(now.context) as Text);
+            let isRestored = true;
+            parent(now)
+              .text(key)
+              .noteReverted(() => {
+                const reverted = undo.takeBack({ inserted: [], deleted, marked: [] });
+                isRestored = reverted === undefined;
+                return reverted;
+              });
+            return isRestored;
+          },
+        })),
+      );
+      return ops => [
+        ...restorations,
+        ...(ops as readonly TextOp[]).flatMap((op): Step[] =>
+          op.type === 'insert'
+            ? [{ run: now => deleteShown(now, containerIn(now), { target: op.id, length: op.text.length }) }]
+            : [],
+        ),
+      ];
     }
     case 'list': {
       const list = (of = document): DocumentList => parent(of).list(key);
       const [change = { type: 'delete', index: 0, count: list().length }] = (changes?.() ??
         []) as ListChange[];
-      return inverseInList(list, change, successors);
+      return inverseInList(list, containerIn, change);
     }
     case 'tree':
       return inverseInTree(
@@ -113,29 +145,58 @@ export function inverseOf(
   }
 }
 
+/**
+ * Replaces the write `written` by the one that it overwrote, with that one's stamp. Concurrent writes stay.
+ */
+function retract(
+  document: Document,
+  container: Container,
+  written: Value,
+  overwritten: readonly { readonly value: Value }[],
+): void {
+  const leaf = container.leaf(document.context) as ClearableRegister;
+  const isOwn = ({ dot }: { readonly dot: OpId }): boolean => dot.replicaId === document.context.replicaId;
+  const withoutTag = (held: Value): Value => (held as readonly Value[] | null)?.slice(0, 3) ?? null;
+  const writes = writesIn(container);
+  // Somebody who has overwritten it and undone that now holds it.
+  const equal = writes.filter(({ value }) => isEqual(withoutTag(value), withoutTag(written)));
+  if (equal.length === 0) return;
+  const others = equal.some(isOwn) ? [] : equal.map(({ dot }) => dot);
+  const isCell = container.id.kind === registerKind.code;
+  const cell = isCell ? winnerOf(overwritten) : undefined;
+  // In a multi-value register, a concurrent write has replaced the earlier value too.
+  const isReplaced = isCell || writes.some(one => one.value !== null && !equal.includes(one));
+  const held = cell
+    ? heldFor(document, container, { ...cell, isRanked: cell.type !== 'deleted' })
+    : ((isReplaced ? null : overwritten.findLast(({ value }) => value !== null)?.value) ?? null);
+  document.edit(
+    container,
+    () => leaf.register.localSetOver(held, others),
+    () => [leaf.change()],
+  );
+}
+
 function inverseInList(
   listOf: (of?: Document) => DocumentList,
+  containerIn: (of: Document) => Container,
   change: ListChange,
-  successors: Successors,
 ): Steps {
   const idAt = (index: number): OpId | undefined =>
     Number.isInteger(index) && index >= 0 && index < listOf().length ? listOf().idAt(index) : undefined;
-  const find = (list: DocumentList, first: OpId | undefined): number | undefined => {
-    for (let id = first; id !== undefined; id = successors.get(nameOf(id))) {
-      const index = list.indexOf(id);
-      if (index !== undefined) return index;
-    }
-    return undefined;
-  };
+  const find = (now: Document, id: OpId | undefined): number | undefined =>
+    indexesOf(now, containerIn(now), id)[0];
   /** The gap after the item that is now before `index`; or `index`, if that item is gone by then. */
-  const gapAt = (index: number): ((list: DocumentList) => number) => {
+  const gapAt = (index: number): ((now: Document) => number) => {
     const left = idAt(index - 1);
-    return list => Math.min((find(list, left) ?? index - 1) + 1, list.length);
+    return now => Math.min((find(now, left) ?? index - 1) + 1, listOf(now).length);
   };
-  const withItem = (id: OpId | undefined, edit: (list: DocumentList, index: number) => void): Step => ({
+  const withItem = (
+    id: OpId | undefined,
+    edit: (list: DocumentList, index: number, now: Document) => void,
+  ): Step => ({
     run(now) {
-      const index = find(listOf(now), id);
-      if (index !== undefined) edit(listOf(now), index);
+      const index = find(now, id);
+      if (index !== undefined) edit(listOf(now), index, now);
     },
   });
   switch (change.type) {
@@ -148,10 +209,12 @@ function inverseInList(
         const [id, gap] = [idAt(index), gapAt(index)];
         if (id === undefined) break;
         const value = listOf().get(index) ?? null;
-        const run = (now: Document): void => {
-          const at = gap(listOf(now));
+        const run = (now: Document): boolean => {
+          if (find(now, id) !== undefined) return true;
+          const at = gap(now);
           listOf(now).insert(at, value);
-          successors.set(nameOf(id), listOf(now).idAt(at));
+          noteCopy(now, containerIn(now), id, listOf(now).idAt(at));
+          return false;
         };
         steps.push({ value, run });
       }
@@ -159,8 +222,8 @@ function inverseInList(
     }
     case 'move': {
       const gap = gapAt(change.from);
-      const step = withItem(idAt(change.from), (list, index) => {
-        const to = gap(list) > index ? gap(list) - 1 : gap(list);
+      const step = withItem(idAt(change.from), (list, index, now) => {
+        const to = gap(now) > index ? gap(now) - 1 : gap(now);
         if (to !== index) list.move(index, to);
       });
       return () => [step];
@@ -250,7 +313,7 @@ export function inverseOfPresence(
 
 function isEmpty(map: DocumentMap, key: string): boolean {
   const tests: Readonly<Record<string, () => boolean>> = {
-    map: () => map.map(key).keys().length === 0,
+    map: () => map.map(key).keys().every(isCopiesKey),
     register: () => map.get(key) === undefined,
     list: () => map.list(key).length === 0,
     'or-set': () => map.orSet(key).size === 0,

@@ -11,8 +11,8 @@ import { logContext } from '../../crdt/log-context.ts';
 import type { Tree } from '../../crdt/tree/tree.ts';
 import type { Value } from '../../crdt/value.ts';
 import { renamedNodeOf } from '../../replica/documents/former-ids.ts';
-import { collectionKeys } from './collection-layout.ts';
-import { keysOf, kindsFor, mapIn, slotOf, type MapView, type Slot } from './slots.ts';
+import { isCollection, isCollectionKey } from './collection-layout.ts';
+import { keysOf, kindsFor, kindsUnder, mapIn, slotOf, type MapView, type Slot } from './slots.ts';
 import { MapSnapshot, type Reader } from './snapshot.ts';
 
 /** @internal */
@@ -25,8 +25,6 @@ export interface ValuesHost {
   /** Runs `edits` in the open transaction, or else in a new one. */
   edit(edits: () => void): void;
 }
-
-const reservedKeys: readonly string[] = Object.values(collectionKeys);
 
 /** @internal */
 export class PathBinding implements Binding {
@@ -67,20 +65,24 @@ export class PathBinding implements Binding {
     return slotOf((this.#parent as PathBinding).view, this.#key);
   }
 
-  /** What keeps the snapshot of the value that the path shows, whatever its kind is. */
+  /** What keeps the snapshot of its own kind, whatever else is under its key. */
   get reader(): Reader | undefined {
     if (this.#parent === undefined) return this.host.snapshot();
-    const { reader, view } = this.#parent;
-    return reader instanceof MapSnapshot
-      ? reader.readerAt(view, this.#key, slotOf(view, this.#key))
-      : undefined;
+    const { reader } = this.#parent;
+    return reader instanceof MapSnapshot ? reader.readerAt(this.#key, kindName(this.#kind)) : undefined;
   }
 
   snapshot(): unknown {
     const { reader, view } = this.#parent as PathBinding;
     const slot = slotOf(view, this.#key);
-    const isShown = reader instanceof MapSnapshot && slot.kind === kindName(this.#kind);
-    return isShown ? reader.readAt(view, this.#key, slot) : undefined;
+    const isShown = reader instanceof MapSnapshot && this.#isIn(view, slot);
+    return isShown ? reader.readAt(view, this.#key, slot, kindName(this.#kind)) : undefined;
+  }
+
+  /** Its kind is under the key, perhaps beside another that was begun at the same time. */
+  #isIn({ container }: MapView, { kind, base, storedKey }: Slot): boolean {
+    const own = kindName(this.#kind);
+    return kind === own || (base === undefined && kindsUnder(container, storedKey).includes(own));
   }
 
   /** A program may hold an id from before a fork (SYNC55). */
@@ -145,26 +147,26 @@ export class PathBinding implements Binding {
     this.#parent.#checkKey(around, this.#key);
     const slot = slotOf(around, this.#key);
     const wanted = kindName(this.#kind);
-    if (slot.kind === undefined || slot.kind === wanted || this.#fitsBase(slot)) return mapIn(around, slot);
+    if (slot.kind === undefined || this.#isIn(around, slot) || this.#fitsBase(slot))
+      return mapIn(around, slot);
     const isPlain = slot.kind === 'register';
-    const held = isPlain ? `a plain ${typeName(slot.base)}` : `a value of the kind ${slot.kind}`;
+    const kind = isCollection(mapIn(around, slot).container) ? 'collection' : slot.kind;
+    const held = isPlain ? `a plain ${typeName(slot.base)}` : `a value of the kind ${kind}`;
     const remedy = this.path.length === 1 ? 'use another name' : 'delete the key first';
     throw new TypeError(
       `${JSON.stringify(this.path)} holds ${held}, which cannot be edited as the kind ${wanted}; ${isPlain ? 'write the new value with set()' : 'edit it as what it is'}, or ${remedy}`,
     );
   }
 
-  /** A collection is stored as a map, and would hide that map's own keys. */
+  /** A collection is stored as a map. A map's own keys begin beside it only if both are begun at once. */
   #checkKey(map: MapView, key: string): void {
-    if (this.#parent === undefined) return;
-    const isCollection = map.container?.under(collectionKeys.order).some(one => one.present) === true;
-    if (isCollection === reservedKeys.includes(key)) return;
-    if (isCollection)
+    if (
+      this.path.length === 1 &&
+      !isCollectionKey(key) &&
+      isCollection(map.container) &&
+      keysOf(map).every(isCollectionKey)
+    )
       throw new TypeError(`${JSON.stringify(this.path)} holds a collection; edit it through collection()`);
-    if (keysOf(map).some(other => !reservedKeys.includes(other)))
-      throw new TypeError(
-        `${JSON.stringify(this.path)} holds a map, which cannot be edited as a collection; use map(), or another name`,
-      );
   }
 }
 

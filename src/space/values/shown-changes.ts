@@ -62,6 +62,9 @@ export function shownChanges(document: Document, stored: readonly DocumentChange
     const map = shownMap(document, kind === 'map' ? path : path.slice(0, -1));
     if (map === undefined) continue;
     if (kind === 'register') replace(map, path.at(-1) ?? '', false);
+    // Positions in a text that shows more than it stores would be wrong.
+    else if (kind === 'text' && slotOf(map.view, keyOf(path.at(-1) ?? '') ?? '').cell?.rivals)
+      replace(map, keyOf(path.at(-1) ?? '') ?? '', false);
     else if (kind !== 'map') shown.push(...edit(map, path.at(-1) ?? '', kind, changes));
     else
       for (const change of changes as readonly MapChange[])

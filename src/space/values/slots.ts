@@ -8,11 +8,12 @@
 import { toHex, utf8 } from '../../base/bytes.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { Container } from '../../crdt/document/container.ts';
-import { kindName, mapCode, registerKind } from '../../crdt/document/kinds.ts';
+import { kindName, mapCode, mapName, registerKind } from '../../crdt/document/kinds.ts';
 import type { Value } from '../../crdt/value.ts';
 import { compareHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { erasedNameOf, isErasedName } from '../../replica/documents/erased-names.ts';
-import { cellOf, type Cell } from './cells.ts';
+import { cellOf, outranks, type Cell } from './cells.ts';
+import { isCollection } from './collection-layout.ts';
 
 type Fields = Readonly<Record<string, Value>>;
 
@@ -53,7 +54,8 @@ export function keyOf(storedKey: string): string | undefined {
   return colon < 0 ? undefined : storedKey.slice(colon + 1);
 }
 
-const isFields = (value: Value | undefined): value is Fields =>
+/** @internal */
+export const isFields = (value: Value | undefined): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
 
 const arrayKinds = ['2p-set', 'g-set', 'list', 'mv-register', 'or-set', 'tree'];
@@ -83,10 +85,12 @@ export function kindsUnder(map: Container | undefined, storedKey: string): strin
 /** An erasure leaves a key's deletion under a hash. As under one name, a value wins over it, and else the latest. */
 function cellUnder(map: Container | undefined, key: string): Cell | undefined {
   const cell = cellOf(map?.child(key, registerKind.code));
-  if (map === undefined || (cell !== undefined && cell.type !== 'deleted')) return cell;
+  if (map === undefined || (cell !== undefined && cell.type !== 'deleted' && !cell.isRanked)) return cell;
   const erased = map.hasErasedKey ? cellOf(map.child(erasedNameOf(key), registerKind.code)) : undefined;
-  if (erased?.type === 'deleted' && erased.stamp)
-    return cell?.stamp && compareHybridTime(cell.stamp, erased.stamp) > 0 ? cell : erased;
+  if (erased?.type === 'deleted')
+    return cell && (cell.isRanked ? !outranks(erased, cell) : compareHybridTime(cell.stamp, erased.stamp) > 0)
+      ? cell
+      : erased;
   const rewritten = map.child(erasedKeysKey, mapCode);
   return (
     cell ?? (rewritten?.present ? cellOf(rewritten.child(hashOfKey(key), registerKind.code)) : undefined)
@@ -100,12 +104,18 @@ export function slotOf({ container, fields }: MapView, key: string): Slot {
     return slotAt(container, key, fields && Object.hasOwn(fields, key) ? fields[key] : undefined, cell);
   if (cell.type === 'shared' && kindsUnder(container, key).some(kind => kind < 'register'))
     return slotAt(container, key, undefined, cell);
+  if (cell.type === 'text')
+    return { storedKey: storedKeyOf(key, cell.generation), base: undefined, kind: 'text', cell };
   const base = cell.type === 'deleted' ? undefined : cell.value;
   return slotAt(container, storedKeyOf(key, cell.generation), base, cell);
 }
 
 function slotAt(map: Container | undefined, storedKey: string, base: Slot['base'], cell: Slot['cell']): Slot {
-  if (base === undefined) return { storedKey, base, kind: kindsUnder(map, storedKey)[0], cell };
+  if (base === undefined) {
+    const kinds = kindsUnder(map, storedKey);
+    const kind = kinds.length > 1 && isCollection(map?.child(storedKey, mapCode)) ? mapName : kinds[0];
+    return { storedKey, base, kind, cell };
+  }
   const fitting = kindsFor(base);
   const edited =
     fitting.length === 0 ? undefined : kindsUnder(map, storedKey).find(one => fitting.includes(one));
@@ -141,26 +151,6 @@ export function candidateKeys({ container, fields }: MapView): string[] {
 /** @internal */
 export const keysOf = (map: MapView): string[] =>
   candidateKeys(map).filter(key => slotOf(map, key).kind !== undefined);
-
-function withoutOverwritten(map: MapView): Fields {
-  const kept = Object.entries(map.fields ?? {}).flatMap(([key, value]): [string, Value][] => {
-    const slot = slotOf(map, key);
-    if (slot.cell !== undefined) return [];
-    return [[key, isFields(value) ? withoutOverwritten(mapIn(map, slot)) : value]];
-  });
-  return Object.fromEntries(kept);
-}
-
-/**
- * The value of a cell, without the fields that were set or deleted on top of it.
- * @internal
- */
-export function remainingValue(register: Container): Value | undefined {
-  const cell = cellOf(register);
-  if (cell === undefined || !isFields(cell.value)) return cell?.value;
-  const container = register.parent?.child(storedKeyOf(register.id.key, cell.generation), mapCode);
-  return container === undefined ? cell.value : withoutOverwritten({ container, fields: cell.value });
-}
 
 /**
  * Whether a `set` or `delete` has pointed away from this container, or it is the cell of a deleted key.

@@ -11,9 +11,23 @@ import type { List } from '../../crdt/list/list.ts';
 import type { ORSet } from '../../crdt/sets/or-set.ts';
 import type { Value } from '../../crdt/value.ts';
 import { IdListView } from '../../crdt/views/id-list-view.ts';
-import { collectionKeys } from './collection-layout.ts';
+import type { AnyRecord } from './collection.ts';
+import { erasedNameOf, isErasedName } from '../../replica/documents/erased-names.ts';
+import { collectionKeys, isCollection, isCollectionKey } from './collection-layout.ts';
 import { leafSnapshots, plainSnapshotOf, type LeafSnapshot } from './leaf-snapshots.ts';
-import { candidateKeys, containerOf, keyOf, mapIn, slotOf, type MapView, type Slot } from './slots.ts';
+import { editedCopy, mergeRivals } from './converted-text.ts';
+import type { RecordLens } from './record-schema.ts';
+import {
+  candidateKeys,
+  containerOf,
+  keyOf,
+  keysOf,
+  kindsUnder,
+  mapIn,
+  slotOf,
+  type MapView,
+  type Slot,
+} from './slots.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -32,7 +46,8 @@ class KeyCursor {
   }
 }
 
-const collection = 'collection';
+/** @internal */
+export const collection = 'collection';
 
 /** @internal */
 export class MapSnapshot {
@@ -40,8 +55,12 @@ export class MapSnapshot {
   /** Of a collection's record, which has it as a field. */
   readonly #id: string | undefined;
   readonly #entries = new SortedItems<unknown>();
-  /** For the keys that hold something with parts of its own. */
-  #readers: Map<string, { readonly kind: string; readonly reader: Reader }> | undefined;
+  /** For the keys that hold something with parts of its own, by kind. */
+  #readers: Map<string, Record<string, Reader | undefined>> | undefined;
+  /** The kind that the program has opened each key as. It shows if the key holds several. */
+  #preferred: Map<string, string> | undefined;
+  /** Keys to read again, although nothing stored has changed. */
+  #stale: string[] | undefined;
   /** Undefined once `#entries` differ from it. */
   #value: Fields | undefined;
 
@@ -69,36 +88,67 @@ export class MapSnapshot {
     return this.#entries.keys.slice();
   }
 
-  /** What is under one key; undefined if it is absent. It reads no other key. */
-  readAt(map: MapView, key: string, slot = slotOf(map, key)): unknown {
-    const reader = this.readerAt(map, key, slot);
-    if (reader instanceof MapSnapshot || reader instanceof RecordsSnapshot)
-      return reader.read(mapIn(map, slot));
-    if (slot.kind === undefined) return undefined;
-    const leaf = containerOf(map, slot)?.loadedLeaf;
-    return reader?.read(leaf) ?? shared(this.#entries.get(key), plainSnapshotOf(slot, leaf));
+  /** A collection stays preferred, since a program that moves its data opens both. */
+  prefer(key: string, kind: string): void {
+    const before = (this.#preferred ??= new Map<string, string>()).get(key);
+    if (before === kind || before === collection) return;
+    this.#preferred.set(key, kind);
+    this.refresh(key);
+  }
+  refresh(key: string): void {
+    if (this.#stale?.includes(key) !== true) (this.#stale ??= []).push(key);
   }
 
-  /** Undefined if the key is absent, or its value has no parts that could be patched. */
-  readerAt(map: MapView, key: string, slot: Slot): Reader | undefined {
-    const isCollection = slot.kind === mapName && orderOf(mapIn(map, slot)) !== undefined;
-    const kind = isCollection ? collection : (slot.kind ?? '');
-    const known = this.#readers?.get(key);
-    if (known?.kind === kind) return known.reader;
-    const Class = isCollection ? RecordsSnapshot : kind === mapName ? MapSnapshot : leafSnapshots.get(kind);
-    const reader = Class && new Class();
-    if (reader === undefined) this.#readers?.delete(key);
-    else (this.#readers ??= new Map()).set(key, { kind, reader });
-    return reader;
+  /** What is under one key; undefined if it is absent. It reads no other key. */
+  readAt(map: MapView, key: string, slot = slotOf(map, key), kind = this.#kindAt(map, key, slot)): unknown {
+    if (kind === undefined) return undefined;
+    const reader = this.readerAt(key, kind);
+    if (reader instanceof MapSnapshot || reader instanceof RecordsSnapshot)
+      return reader.read(mapIn(map, slot));
+    const own = kind === slot.kind ? slot : { ...slot, kind };
+    const { cell } = slot;
+    const stored = containerOf(map, own);
+    const leaf = (cell?.rivals ? editedCopy(stored, (...copy) => mergeRivals(...copy, cell)) : stored)
+      ?.loadedLeaf;
+    return reader?.read(leaf) ?? shared(this.#entries.get(key), plainSnapshotOf(own, leaf));
+  }
+
+  #kindAt(map: MapView, key: string, slot: Slot): string | undefined {
+    const preferred = this.#preferred?.get(key);
+    if (slot.kind === undefined && preferred === undefined) this.#readers?.delete(key);
+    if (
+      slot.base === undefined &&
+      preferred !== undefined &&
+      preferred !== mapName &&
+      kindsUnder(map.container, slot.storedKey).includes(preferred)
+    )
+      return preferred;
+    if (slot.kind !== mapName && preferred !== mapName) return slot.kind;
+    const inner = mapIn(map, slot);
+    if (!isCollection(inner.container)) return inner.container?.present ? mapName : slot.kind;
+    return preferred === mapName && !keysOf(inner).every(isCollectionKey) ? mapName : collection;
+  }
+
+  /** Undefined for a kind that has no parts that could be patched. */
+  readerAt(key: string, kind: string): Reader | undefined {
+    const Class =
+      kind === collection ? RecordsSnapshot : kind === mapName ? MapSnapshot : leafSnapshots.get(kind);
+    if (Class === undefined) return undefined;
+    const readers = (this.#readers ??= new Map<string, Record<string, Reader>>()).get(key) ?? {};
+    this.#readers.set(key, readers);
+    return (readers[kind] ??= new Class());
   }
 
   #update(map: MapView): void {
-    const changed = this.#cursor.take(map);
+    const changed = this.#cursor.take(map)?.concat(this.#stale ?? []);
+    this.#stale = undefined;
     if (changed?.length === 0) return;
     const known = this.#entries.keys;
     const isFirst = changed === undefined && known.length === 0;
+    const hasRecords = isCollection(map.container);
     for (const key of isFirst ? candidateKeys(map) : new Set(changed ?? [...candidateKeys(map), ...known]))
-      if (this.#entries.set(key, this.readAt(map, key))) this.#value = undefined;
+      if (!(hasRecords && isCollectionKey(key)) && this.#entries.set(key, this.readAt(map, key)))
+        this.#value = undefined;
   }
 }
 
@@ -110,10 +160,6 @@ function partOf(map: MapView, key: string, kind: string): Container | undefined 
   const slot = slotOf(map, key);
   return slot.kind === kind ? containerOf(map, slot) : undefined;
 }
-const orderOf = (map: MapView): Container | undefined =>
-  map.container?.children.has(collectionKeys.order) === true
-    ? partOf(map, collectionKeys.order, listKind.name)
-    : undefined;
 
 /**
  * The records of a collection (collection-layout.ts). Deleted ones are never read.
@@ -126,34 +172,57 @@ export class RecordsSnapshot {
   readonly #readers = new Map<string, MapSnapshot>();
   #records: MapView = { container: undefined, fields: undefined };
   #deleted: ORSet | undefined;
+  /** By the hashes of ids, once a flag is such a hash. */
+  #ids: Map<Value, string> | undefined;
+  /** What the document's snapshot shows them through. */
+  lens: RecordLens | undefined;
   readonly #view = new IdListView(
-    id => this.#deleted?.has(id) !== true,
-    (id, last?: Fields) => shared(last, this.#readRecord(id)),
+    id => !this.isDeleted(id),
+    (id, last?: AnyRecord) => shared(last, this.#readRecord(id)),
   );
 
   /** A record that nobody has edited since it was saved keeps only its snapshot in memory. */
-  #readRecord(id: string): Fields {
+  #readRecord(id: string): AnyRecord {
     const record = mapIn(this.#records, slotOf(this.#records, id));
     const isAsStored = record.container?.isAsStored === true;
     const reader = this.#readers.get(id) ?? new MapSnapshot(id);
-    const fields = reader.read(record);
+    const fields = reader.read(record) as AnyRecord;
     if (isAsStored) record.container.unbuild();
     else this.#readers.set(id, reader);
     return fields;
   }
 
-  read(map: MapView): readonly Fields[] {
-    return this.viewOf(map).items();
+  read(map: MapView): readonly AnyRecord[] {
+    const items = this.viewOf(map).items();
+    return this.lens?.items(items) ?? items;
   }
 
-  viewOf(map: MapView): IdListView<Fields> {
+  /** As of the last `viewOf`. Also true for a record of which an erasure has left only the hash. */
+  isDeleted(id: string): boolean {
+    const hash = this.#ids && erasedNameOf(id);
+    if (hash !== undefined) this.#ids?.set(hash, id);
+    return (
+      this.#deleted !== undefined &&
+      (this.#deleted.has(id) || (hash !== undefined && this.#deleted.has(hash)))
+    );
+  }
+  /** Undefined for the hash of an id that is not known here. */
+  idOf(flag: Value): string | undefined {
+    return isErasedName(flag) ? this.#ids?.get(flag) : (flag as string);
+  }
+
+  viewOf(map: MapView): IdListView<AnyRecord> {
     if (!this.#cursor.hasChanged(map.container)) return this.#view;
     this.#records = mapIn(map, slotOf(map, collectionKeys.records));
     this.#deleted = partOf(map, collectionKeys.deleted, setKind.name)?.loadedLeaf as ORSet | undefined;
     const edited = this.#recordsCursor.take(this.#records);
-    const flagged = this.#deletedCursor.take(this.#deleted?.elements) as readonly string[] | undefined;
-    const order = orderOf(map)?.loadedLeaf as List | undefined;
-    this.#view.update(order, edited && flagged && [...edited, ...flagged]);
+    let flags = this.#deletedCursor.take(this.#deleted?.elements);
+    if (this.#ids === undefined && (flags ?? this.#deleted?.values())?.some(isErasedName)) {
+      this.#ids = new Map();
+      flags = undefined;
+    }
+    const order = partOf(map, collectionKeys.order, listKind.name)?.loadedLeaf as List | undefined;
+    this.#view.update(order, edited && flags && [...edited, ...flags.flatMap(flag => this.idOf(flag) ?? [])]);
     return this.#view;
   }
 }

@@ -169,6 +169,9 @@ test('[MAP5] two who delete a key and fill it again share the new value, and a l
   await network.sync(ana, bo);
   expect(itemsOf(ana).get('votes')).toEqual({ ana: 1, bo: 1 });
   for (let steps = 0; steps < 2; steps++) ana.document('d').undo();
+  expect(itemsOf(ana).get('votes')).toEqual({ bo: 1 });
+  for (let steps = 0; steps < 2; steps++) bo.document('d').undo();
+  await network.sync(ana, bo);
   expect(itemsOf(ana).get('votes')).toEqual({ old: 1 });
   itemsOf(ana).delete('votes');
   expect(itemsOf(ana).has('votes')).toBe(false);

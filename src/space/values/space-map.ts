@@ -2,6 +2,7 @@
 import { checkArgumentCount } from '../../base/arguments.ts';
 import { utf8 } from '../../base/bytes.ts';
 import { mapDepthMax, programKeyBytesMax } from '../../base/limits.ts';
+import { nextHybridTime } from '../../clocks/hybrid-logical-clock.ts';
 import { isKey } from '../../crdt/document/apply.ts';
 import { DocumentCounter } from '../../crdt/document/handles/counter.ts';
 import type { Edited } from '../../crdt/document/handles/handle.ts';
@@ -9,7 +10,7 @@ import { DocumentMap } from '../../crdt/document/handles/map.ts';
 import { DocumentRegister } from '../../crdt/document/handles/registers.ts';
 import { counterKind, mapCode, registerKind } from '../../crdt/document/kinds.ts';
 import { immutable, type Storable, type Value } from '../../crdt/value.ts';
-import { generationAfter, newGeneration, writeCell, type Cell } from './cells.ts';
+import { firstStamp, generationAfter, newGeneration, writeCell, type Cell } from './cells.ts';
 import { withOwnBytes } from './own-bytes.ts';
 import type { PathBinding } from './path-binding.ts';
 import {
@@ -21,9 +22,10 @@ import {
   storedKeyOf,
   type Slot,
 } from './slots.ts';
-import { MapSnapshot, RecordsSnapshot } from './snapshot.ts';
+import { MapSnapshot } from './snapshot.ts';
 
-function checkKey(key: string): void {
+/** @internal */
+export function checkKey(key: string): void {
   if (typeof key !== 'string') throw new TypeError(`a key must be a well-formed string; got ${typeof key}`);
   if (3 * key.length > programKeyBytesMax && utf8(key).length > programKeyBytesMax)
     throw new RangeError(
@@ -35,7 +37,7 @@ function checkKey(key: string): void {
 
 /** @internal */
 export class SpaceMap extends DocumentMap {
-  declare protected readonly binding: PathBinding;
+  declare readonly binding: PathBinding;
 
   protected override bindingOf(key: string, kind: number): PathBinding {
     checkKey(key);
@@ -63,12 +65,6 @@ export class SpaceMap extends DocumentMap {
     return reader instanceof MapSnapshot ? reader : new MapSnapshot();
   }
 
-  /** Undefined unless this map stores a collection. */
-  get records(): ReturnType<RecordsSnapshot['viewOf']> | undefined {
-    const { reader } = this.binding;
-    return reader instanceof RecordsSnapshot ? reader.viewOf(this.binding.view) : undefined;
-  }
-
   #slot(key: string): Slot {
     checkKey(key);
     return slotOf(this.binding.view, key);
@@ -86,9 +82,20 @@ export class SpaceMap extends DocumentMap {
 
   override set<T = Value>(key: string, value: Storable<T>): Edited {
     checkArgumentCount('map.set(key, value)', arguments, 2);
+    return this.setCell(key, value);
+  }
+
+  /** `isDefault`: it ranks below every edit. */
+  setCell(key: string, value: Value, isDefault = false): Edited {
     // The register checks and copies it.
     const generation = kindsFor(value).length > 0 ? newGeneration() : '';
-    return this.#write(key, { type: 'value', value, generation });
+    return this.#write(key, {
+      type: 'value',
+      value,
+      generation,
+      stamp: isDefault ? firstStamp : undefined,
+      isRanked: isDefault,
+    });
   }
 
   override delete(key: string): Edited {
@@ -101,7 +108,9 @@ export class SpaceMap extends DocumentMap {
       cell,
       next => kindsUnder(this.container, storedKeyOf(key, next)).length > 0,
     );
-    return this.#write(key, { type: 'deleted', value, generation });
+    // It ranks just above what it deletes, so an undo that restores that write can be told from a later one.
+    const stamp = nextHybridTime(cell?.stamp ?? firstStamp);
+    return this.#write(key, { type: 'deleted', value, generation, stamp });
   }
 
   #write(key: string, cell: Cell): Edited {

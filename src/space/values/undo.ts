@@ -1,5 +1,4 @@
 /** The undo and redo stacks of a document: one entry for each local transaction, or for each gesture. */
-import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
 import { valueKey } from '../../crdt/value.ts';
@@ -17,7 +16,6 @@ type Direction = 'undo' | 'redo';
 export class UndoStacks {
   readonly #generation: () => number;
   #held: Record<Direction, Step[][]> & { readonly generation?: number } = { undo: [], redo: [] };
-  readonly #successors = new Map<string, OpId>();
   /** The steps of the open entry, in the order of the edits. */
   #steps: Step[] = [];
   /** For the open entry: the first change of each value's presence. */
@@ -56,9 +54,9 @@ export class UndoStacks {
     document.recorder = edit => {
       if (!this.#isRecording) return edit.run();
       this.#hasRecorded = true;
-      const inverse = inverseOf(document, edit, this.#successors);
+      const inverse = inverseOf(document, edit);
       const ops = edit.run();
-      if (ops.length > 0) for (const step of inverse()) this.#steps.push(step);
+      if (ops.length > 0) for (const step of inverse(ops)) this.#steps.push(step);
       return ops;
     };
   }
@@ -120,16 +118,17 @@ export class UndoStacks {
     this.#gesture = undefined;
     for (let steps; (steps = this.#stacks[direction].pop()) !== undefined;) {
       const left = steps;
+      let wasDone = false;
       while (left.length > 0)
         commit(document => {
           for (let bytes = 0, step; (step = left.at(-1)) !== undefined; left.pop()) {
             const isFirst = bytes === 0;
             bytes += stepBytes + valueKey(step.value ?? null).length;
             if (bytes > transactionBytes && !isFirst) return;
-            step.run(document);
+            if (step.run(document) === true) wasDone = true;
           }
         });
-      if (this.#close(direction === 'undo' ? 'redo' : 'undo')) return true;
+      if (this.#close(direction === 'undo' ? 'redo' : 'undo') || wasDone) return true;
     }
     return false;
   }

@@ -44,7 +44,7 @@ export class DocumentText extends Handle {
    * whole pair goes.
    */
   delete(position: number, length: number): Edited {
-    return this.editText(position, value => value.localDelete(position, length));
+    return this.editText(position, value => value.localDelete(position, length), length);
   }
 
   /** @internal Makes an empty text present. */
@@ -95,10 +95,10 @@ export class DocumentText extends Handle {
     return new UndoableText(this, () => this.#text, options);
   }
 
-  /** Lets the text take an insertion or a deletion at `position`. For this module. */
-  editText(position: number, run: (text: Text) => readonly TextOp[]): Edited {
+  /** Lets the text take an insertion, or a deletion of `deleted` code units, at `position`. For this module. */
+  editText(position: number, run: (text: Text) => readonly TextOp[], deleted = 0): Edited {
     let at = position;
-    let before = 0;
+    let before: number | undefined;
     return this.edit(
       () => {
         at = this.#snap(position);
@@ -106,7 +106,7 @@ export class DocumentText extends Handle {
         return run(this.#text);
       },
       (): readonly TextChange[] => {
-        const grown = this.length - before;
+        const grown = before === undefined ? -deleted : this.length - before;
         return grown < 0
           ? [{ from: at, to: at - grown, insert: '' }]
           : [{ from: at, to: at, insert: this.slice(at, at + grown) }];
@@ -176,7 +176,7 @@ export class UndoableText {
   }
 
   delete(position: number, length: number, nowMs: number): Edited {
-    return this.#handle.editText(position, () => this.#undo.localDelete(position, length, nowMs));
+    return this.#handle.editText(position, () => this.#undo.localDelete(position, length, nowMs), length);
   }
 
   mark(from: number, to: number, name: string, value: Value, nowMs: number, expand?: Expand): Edited {

@@ -13,7 +13,7 @@ import type { Replica } from '../../../replica/replica.ts';
 import { decodeStored } from '../../../replica/disk/stored-batches.ts';
 import type { Batch } from '../../../sync/batch.ts';
 import { span } from '../../../sync/numbers.ts';
-import { isShown } from '../../erasure/contents.ts';
+import { isShown } from '../../erasure/kept-values.ts';
 import { changesIn } from '../../erasure/operations.ts';
 import { stringsIn } from '../../erasure/offer.ts';
 import { namedDocumentIdOf } from '../../names.ts';

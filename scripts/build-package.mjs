@@ -15,6 +15,7 @@ import { pathToFileURL } from 'node:url';
 import { hashesOfCurvesApart } from './build/hashes-of-curves-apart.mjs';
 import { nativesAtRunTime } from './build/natives-at-run-time.mjs';
 import { slimSimplePeer } from './build/slim-simple-peer.mjs';
+import { withoutTextVersions } from './build/without-text-versions.mjs';
 import { ROOT, binOf, run } from './run.mjs';
 import { ensureInstalled } from './setup.mjs';
 import { browsers } from './build/browsers.ts';
@@ -27,7 +28,6 @@ const COMMANDS = {
 };
 /** The sources of package.json's `exports`: what runs everywhere, and what in Node alone. */
 const LIBRARIES = [
-  'crdt/index',
   'consensus/index',
   'toolkit/replication/index',
   'space/index',
@@ -36,6 +36,8 @@ const LIBRARIES = [
   'space/lit',
   'space/svelte',
 ];
+/** Built apart: its documents keep their own history, and a space's do not. */
+const CRDT = ['crdt/index'];
 /** Built apart: it is handed an open space, from a page or from Node. */
 const WORKSPACE = ['workspace/index'];
 const NODE_LIBRARIES = ['space/node', 'space/testing', 'toolkit/cluster/node'];
@@ -82,7 +84,9 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
-    plugins: forNode ? [nativesAtRunTime] : [slimSimplePeer, hashesOfCurvesApart],
+    plugins: forNode
+      ? [nativesAtRunTime]
+      : [slimSimplePeer, hashesOfCurvesApart, hasGroups && withoutTextVersions],
     // The Worker is inlined as a string, which the user's bundler cannot minify.
     worker: { rolldownOptions: { output: { minify: true } } },
     ssr: { noExternal: true, external: NOT_BUNDLED.filter(name => typeof name === 'string') },
@@ -148,6 +152,7 @@ const entriesOf = names =>
  */
 export async function bundleLibraries(outDir) {
   await bundle(entriesOf(LIBRARIES), outDir, { shared: 'shared', forNode: false });
+  await bundle(entriesOf(CRDT), outDir, { shared: 'crdt', forNode: false });
   await bundle(entriesOf(WORKSPACE), outDir, { shared: 'workspace', forNode: false });
   await bundle(entriesOf(HANDBOOK), outDir, { shared: 'handbook', forNode: false });
   await bundle(entriesOf(YJS.libraries), outDir, { shared: 'yjs', forNode: false, peers: YJS.peers });
@@ -168,7 +173,14 @@ export async function buildDeclarations(outDir) {
     const { ok, output } = await run(binOf('typescript-7', 'tsc'), args);
     if (!ok) throw new Error(output);
   }
-  tidyDeclarations(outDir, [...LIBRARIES, ...WORKSPACE, ...HANDBOOK, ...YJS.libraries, ...NODE_LIBRARIES]);
+  tidyDeclarations(outDir, [
+    ...LIBRARIES,
+    ...CRDT,
+    ...WORKSPACE,
+    ...HANDBOOK,
+    ...YJS.libraries,
+    ...NODE_LIBRARIES,
+  ]);
 }
 
 /**

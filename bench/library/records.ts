@@ -1,5 +1,6 @@
 /** The values of `peerloom/space` whose items have ids and fields. */
 import type * as Y from 'yjs';
+import * as z from 'zod';
 import type { OpId } from '../../src/space/node.ts';
 import { inLoro, inYjs, loro, yjs, yRecord } from './peers.ts';
 import { documentOf, inDocument, recordOf, subject, type Ids } from './subject.ts';
@@ -171,4 +172,56 @@ export const collection = subject({
   },
 });
 
-export const recordSubjects = [tree, collection];
+const Item = z.object({
+  title: z.string(),
+  done: z.boolean(),
+  order: z.number(),
+  tags: z.array(z.string()).default([]),
+});
+
+/** Records that an earlier version wrote, as a later one sees them. */
+const evolving = subject({
+  name: 'schema',
+  calls: {
+    'Collection.history of three changes': 'wait',
+    'Collection.at': 'wait',
+    'Collection.update': 'edit',
+    'Collection.update that converts a string': 'edit',
+    'Collection.get': 'read',
+    'Collection.ensure of a new record': 'add',
+    'Collection.ensure of a known record': 'read',
+    'Collection.invalid': 'whole',
+    'Collection.toJSON': 'whole',
+  },
+  open(device, ids: Ids<string>) {
+    const document = documentOf(device);
+    const items = document.collection('items', {
+      schema: Item,
+      storedAs: { order: 'rank' },
+      texts: ['title'],
+    });
+    const fieldsOf = (i: number) => ({ title: `Item ${i}`, done: false, order: i });
+    if (items.ensure('first', fieldsOf(0))) for (const order of [1, 2]) items.update('first', { order });
+    const add = (i: number) => (items.ensure(`id${i}`, fieldsOf(i)), ids.push(`id${i}`));
+    let version: string | undefined;
+    return {
+      ...inDocument(document),
+      add,
+      remove: i => items.delete(ids.take(i)),
+      calls: {
+        'Collection.history of three changes': () => items.history('first'),
+        'Collection.at': async () =>
+          items.at('first', (version ??= String((await items.history('first'))[1]?.version))),
+        'Collection.update': i => items.update(ids.at(i), { order: -i }),
+        'Collection.update that converts a string': i => items.update(ids.at(i), { title: `Item ${-i}` }),
+        'Collection.get': i => items.get(ids.at(i)),
+        'Collection.ensure of a new record': add,
+        'Collection.ensure of a known record': i => items.ensure(ids.at(i), fieldsOf(i)),
+        'Collection.invalid': () => items.invalid(),
+        'Collection.toJSON': () => items.toJSON(),
+      },
+    };
+  },
+});
+
+export const recordSubjects = [tree, collection, evolving];

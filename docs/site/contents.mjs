@@ -27,6 +27,7 @@ export const CONTENTS = {
       ['docs/library.md', 'Documents and presence'],
       ['docs/store.md', 'The store'],
       ['docs/sagas.md', 'Work across spaces'],
+      'docs/changing-data.md',
       'docs/library-files.md',
       'docs/library-access.md',
       ['docs/workspace.md', 'The app’s documents'],

@@ -90,6 +90,8 @@ export const FEATURES = [
   ['a program’s maps, and its mistakes', 'peerloom/space', 'src/space/values/space-map.test.ts'],
   ['patched snapshots', 'peerloom/space peerloom/workspace', 'src/space/values/snapshot.test.ts'],
   ['spaces by name', 'peerloom/space', 'src/space/directory.test.ts'],
+  ['schemas, renamed fields and ensure', 'peerloom/space', 'src/space/values/evolving.test.ts'],
+  ['a record’s history', 'peerloom/space', 'src/space/values/record-history.test.ts'],
   ['collections, and undo by gesture', 'peerloom/space', 'src/space/collection.test.ts'],
   ['opening a space in React, and deleting a copy', 'peerloom/react', 'src/space/tab/everyday.test.ts'],
   ['Svelte’s stores', 'peerloom/svelte', 'src/space/everyday.test.ts Svelte'],

@@ -23,3 +23,17 @@ test.each(programs)(
     expect(await runExample(name)).toBe(`${String(says)}\n`);
   },
 );
+
+test(
+  '“Changing your data” shows two versions of one app, which run together as it says',
+  { tags: 'rest', timeout: 60_000 },
+  async () => {
+    const shown = [...(await textOf('docs/changing-data.md')).matchAll(/^```ts\n(.*?)^```$/gms)].map(
+      ([, code]) => code,
+    );
+    const files = ['version-1', 'version-2', 'together'].map(name => textOf(`examples/changing/${name}.ts`));
+    expect(shown).toEqual(await Promise.all(files));
+    const says = [...String(shown[2]).matchAll(/console\.log\(.*\); \/\/ (.*)/g)].map(([, line]) => line);
+    expect((await runExample('changing/together.ts')).trimEnd().split('\n')).toEqual(says);
+  },
+);

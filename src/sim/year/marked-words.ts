@@ -178,6 +178,11 @@ const edits = {
     on(one(twoPhase.values()), value => twoPhase.remove(value));
   },
   addRecord: (program, _, word) => data(program).collection('records').add({ title: word() }),
+  ensureRecord: (program, _, word) => data(program).collection('records').ensure(word(), { title: word() }),
+  retypeRecord: (program, one, word) => {
+    const records = data(program).collection('records', { texts: ['title'] });
+    on(one(records.toJSON()), ({ id }) => records.update(id, { title: word() }));
+  },
   deleteRecord: (program, one) =>
     on(one(data(program).collection('records').toJSON()), ({ id }) =>
       data(program).collection('records').delete(id),

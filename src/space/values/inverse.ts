@@ -1,6 +1,6 @@
 /**
  * The inverse of each local edit. An inverse is an ordinary edit that is computed when it is needed,
- * so peers need to know nothing of undo. It takes back only its own write (UNDO1).
+ * so peers need to know nothing of undo. It takes back only its own write (REVERT1).
  */
 import { isEqual } from '../../base/sharing.ts';
 import { opKey, type OpId } from '../../crdt/context.ts';

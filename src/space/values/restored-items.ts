@@ -1,6 +1,6 @@
 /**
  * A deleted item of a list never comes back (LIST5), so an undo inserts a copy. Two devices that undo one deletion
- * insert two. So each copy is recorded beside its list, and whoever has both deletes one (UNDO2).
+ * insert two. So each copy is recorded beside its list, and whoever has both deletes one (REVERT2).
  */
 import { mapDepthMax } from '../../base/limits.ts';
 import { isEqual } from '../../base/sharing.ts';

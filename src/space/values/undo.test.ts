@@ -13,13 +13,9 @@ const places: Record<string, Write> = {
     document.collection('c').ensure('oar', {});
     document.collection('c').update('oar', { price });
   },
-  text(document, value) {
-    document.collection('c').ensure('oar', {});
-    document.collection('c', { texts: ['t'] }).update('oar', { t: value && String(value) });
-  },
 };
 
-test('[UNDO1] a mistake that is undone, before or after a merge, changes nothing of what another device did', async () => {
+test('[REVERT1] a mistake that is undone, before or after a merge, changes nothing of what another device did', async () => {
   const { spaces, part, sync } = await devices();
   const cases = Object.entries(places).flatMap(([place, write]) =>
     [120, undefined].flatMap(first =>
@@ -55,7 +51,7 @@ test('[UNDO1] a mistake that is undone, before or after a merge, changes nothing
     expect([ana.toJSON(), bo.toJSON()], ana.name).toEqual([alone.toJSON(), alone.toJSON()]);
 });
 
-test('[UNDO1] a restored value still wins where it would have, and a write that has lost is taken back too', async () => {
+test('[REVERT1] a restored value still wins where it would have, and a write that has lost is taken back too', async () => {
   const { ana, bo, all, part, sync } = await devices();
   for (const key of ['a', 'b']) ana.map('m').set(key, 1);
   await sync();
@@ -75,7 +71,7 @@ test('[UNDO1] a restored value still wins where it would have, and a write that 
 });
 
 test.each(['at once', 'one after the other'])(
-  '[UNDO2] two undos of one deletion, %s, give one item',
+  '[REVERT2] two undos of one deletion, %s, give one item',
   async when => {
     const { ana, bo, all, part, sync } = await devices();
     ana.list('list').push('a', 'b', 'c');
@@ -107,7 +103,7 @@ test.each(['at once', 'one after the other'])(
   },
 );
 
-test('[UNDO1] an undo leaves what another device has added to a set, or deleted, at the same time', async () => {
+test('[REVERT1] an undo leaves what another device has added to a set, or deleted, at the same time', async () => {
   const { ana, bo, sync } = await devices();
   const id = ana.collection('c').add({});
   await sync();
@@ -121,7 +117,7 @@ test('[UNDO1] an undo leaves what another device has added to a set, or deleted,
   expect(bo.toJSON()).toEqual({ set: [1], c: [] });
 });
 
-test('[UNDO3] typing and a multi-value register are steps of their own', async () => {
+test('[REVERT3] typing and a multi-value register are steps of their own', async () => {
   const { ana, bo, sync } = await devices();
   const notes = (document: SpaceDocument) => document.collection('c', { texts: ['body'] });
   const id = notes(ana).add({ body: 'Buy paint' });

@@ -5,7 +5,6 @@
 import { toBase64Url, utf8 } from '../../base/bytes.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { compareHybridTime, type HybridTime } from '../../clocks/hybrid-logical-clock.ts';
-import { isEqual } from '../../base/sharing.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import { stampedOf, type ClearableRegister } from '../../crdt/registers/clearable-register.ts';
@@ -108,6 +107,9 @@ export function cellIn(held: Value): WrittenCell | undefined {
 export const outranks = (deletion: Cell | undefined, { isRanked, stamp = firstStamp }: Cell): boolean =>
   isRanked === true && compareHybridTime(deletion?.stamp ?? firstStamp, stamp) > 0;
 
+/** Of a seed. Its characters may differ between two writes, since an erasure blanks the deleted ones. */
+const authorIn = ({ value }: Cell): Value | undefined => [value].flat()[0];
+
 /**
  * Of concurrent writes, the latest value. It wins over deletions, which have not seen it. A text wins over plain values.
  * @internal
@@ -124,7 +126,7 @@ export function winnerOf(writes: readonly { readonly value: Value }[]): WrittenC
   if (text === undefined) return last ?? deletion;
   const rivals = values.filter(cell =>
     cell.type === 'text'
-      ? cell.generation === text.generation && !isEqual(cell.value, text.value)
+      ? cell.generation === text.generation && authorIn(cell) !== authorIn(text)
       : cell === last && typeof cell.value === 'string' && (!cell.isRanked || outranks(cell, text)),
   );
   return rivals.length > 0 ? { ...text, rivals } : text;

@@ -300,7 +300,8 @@ describe('ensure', () => {
 
   test('[ENSURE2] never revives a deleted record, of which an erasure and a floor keep only a hash', () =>
     story(async (committee, world) => {
-      const [ana, bo] = [await committee.join('Ana'), await committee.join('Bo')];
+      const ana = await committee.join('Ana');
+      const bo = await committee.join('Bo', ana.space.link);
       await committee.keepOnly(ana, bo);
       await bo.space.close();
       const sites = texts(ana.space.document('d'));

@@ -6,7 +6,7 @@ const plant = (rule, name, says, file, ...edits) => ({ rule, name, says, file, e
 
 /** The scenario `year` finds these. LOCK27, LOCK30 and LOCK31 are in `year.mjs`. */
 export const erasurePlants = [
-  plant('ERASE4', 'text-not-blanked', 'a carrier holds deleted text', 'src/space/erasure/blank.ts', [
+  plant('ERASE4', 'text-not-blanked', 'a carrier holds deleted text', 'src/space/erasure/kept-values.ts', [
     ': blankCharacter(character)',
     ': character',
   ]),

@@ -130,6 +130,6 @@ export const outboxPlants = [
     'one-number-a-commit',
     'the messages of one transaction share a number',
     'src/replica/store/message-id.ts',
-    [' + index}', '}'],
+    [' + index;', ';'],
   ),
 ];

@@ -14,6 +14,7 @@ import type { Participant } from './transactions.ts';
 import { withoutLayout, type ValueChange } from './values/collection-changes.ts';
 import { Collection, type CollectionOptions, type InputOf, type RecordOf } from './values/collection.ts';
 import { exposeContent } from './values/content.ts';
+import { RecentWrites } from './values/outranked-writes.ts';
 import { PathBinding } from './values/path-binding.ts';
 import type { RecordHistory } from './values/record-history.ts';
 import { RecordLens, type RecordSchema } from './values/record-schema.ts';
@@ -132,14 +133,18 @@ export class SpaceDocument<Shape = unknown> {
   #editCount = 0;
   /** The stored paths of texts and of records of copies that others have changed; undefined for all. */
   #restored: (readonly string[])[] | undefined;
-  /** Runs before the subscribers, so that they do not see what two undos have restored twice. */
+  #recent: RecentWrites | undefined;
+  /** Runs before the subscribers, so that they do not see what an undo has doubled or hidden. */
   readonly #tidier: Subscriber = {
     notify: () => {
       const document = this.#document;
       const found = withCopies(document.containers, this.#restored);
       this.#restored = [];
-      if (found.length > 0 && this.#edits.isWritable)
-        this.withoutUndo(() => found.forEach(one => deleteSurplusCopies(document, one)));
+      const repairs = [
+        ...(this.#recent?.repairs() ?? []),
+        ...found.map(one => () => deleteSurplusCopies(document, one)),
+      ];
+      if (this.#edits.isWritable) for (const repair of repairs) this.withoutUndo(repair);
     },
   };
 
@@ -423,7 +428,9 @@ export class SpaceDocument<Shape = unknown> {
     this.#undo.record(document);
     this.#restored = undefined;
     this.#edits.notifySoon(this.#tidier);
-    document.subscribe(({ local, changes }) => {
+    const recent = (this.#recent = new RecentWrites(document));
+    document.subscribe(({ local, batch, changes }) => {
+      if (recent.note(batch)) this.#edits.notifySoon(this.#tidier);
       if (!local) return;
       this.#undo.note(changes);
       this.#changed(changes, local);

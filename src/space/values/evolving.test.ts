@@ -335,7 +335,9 @@ describe('ensure', () => {
       await world.sleep(60_000);
       for (const one of [sites, late])
         expect(one.toJSON()).toEqual([{ id: 'kept', notes: 'late kept-words' }]);
-      expect((await sites.history('kept')).map(({ author, fields }) => [author, fields.notes?.to])).toEqual([
+      const history = sites.history('kept');
+      world.pauseFor(history);
+      expect((await history).map(({ author, fields }) => [author, fields.notes?.to])).toEqual([
         [undefined, 'kept-words'],
         [undefined, expect.stringContaining('late kept-words')],
       ]);

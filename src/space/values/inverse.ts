@@ -23,9 +23,10 @@ import type { TextChange, TextOp } from '../../crdt/text/messages.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import { TextUndo } from '../../crdt/undo/text-undo.ts';
 import type { Value } from '../../crdt/value.ts';
-import { heldFor, winnerOf, writesIn } from './cells.ts';
+import { firstStamp, heldFor, winnerOf, writesIn } from './cells.ts';
 import { deleteShown } from './converted-text.ts';
-import { indexesOf, isCopiesKey, noteCopy } from './restored-items.ts';
+import { editCopies, indexesOf, isCopiesKey } from './restored-items.ts';
+import { rankAt, withdraw, writeRanked } from './outranked-writes.ts';
 
 /** @internal */
 export interface Step {
@@ -53,6 +54,8 @@ export function inverseOf(document: Document, { container, changes }: LocalEdit)
   const path = pathOf(container.id).slice(0, -1);
   const parent = (of = document): DocumentMap => mapAt(of, path);
   const containerIn = (now: Document): Container => containerAt(now, path).ensureChild(key, kind);
+  // What undos record beside a list or a tree is never taken back.
+  if (isCopiesKey(path.at(-1) ?? '')) return () => [];
   const isCleared = changes === undefined;
   switch (kindName(kind)) {
     case 'register':
@@ -133,11 +136,13 @@ export function inverseOf(document: Document, { container, changes }: LocalEdit)
       const list = (of = document): DocumentList => parent(of).list(key);
       const [change = { type: 'delete', index: 0, count: list().length }] = (changes?.() ??
         []) as ListChange[];
-      return inverseInList(list, containerIn, change);
+      return inverseInList(list, containerIn, container, change);
     }
     case 'tree':
       return inverseInTree(
         (of = document) => parent(of).tree(key),
+        containerIn,
+        container,
         changes as (() => TreeChange[]) | undefined,
       );
     default:
@@ -179,6 +184,7 @@ function retract(
 function inverseInList(
   listOf: (of?: Document) => DocumentList,
   containerIn: (of: Document) => Container,
+  container: Container,
   change: ListChange,
 ): Steps {
   const idAt = (index: number): OpId | undefined =>
@@ -213,7 +219,9 @@ function inverseInList(
           if (find(now, id) !== undefined) return true;
           const at = gap(now);
           listOf(now).insert(at, value);
-          noteCopy(now, containerIn(now), id, listOf(now).idAt(at));
+          editCopies(now, containerIn(now))
+            ?.gSet(opKey(id))
+            .add(opKey(listOf(now).idAt(at)));
           return false;
         };
         steps.push({ value, run });
@@ -231,14 +239,15 @@ function inverseInList(
     case 'set': {
       const id = idAt(change.index);
       const value = id === undefined ? null : (listOf().get(change.index) ?? null);
-      return () => {
+      const stamp = id ? rankAt({ container, target: id }) : firstStamp;
+      return ([op]) => {
         const written = listOf().get(change.index);
-        return [
-          {
-            value,
-            ...withItem(id, (list, index) => isEqual(list.get(index), written) && list.set(index, value)),
-          },
-        ];
+        const step = withItem(id, (list, index, now) => {
+          const place = { container: containerIn(now), target: list.idAt(index) };
+          if (isEqual(list.get(index), written)) writeRanked(now, place, { stamp, value });
+          else if (op) withdraw(now, place.container, op.id);
+        });
+        return [{ value, ...step }];
       };
     }
   }
@@ -246,6 +255,8 @@ function inverseInList(
 
 function inverseInTree(
   treeOf: (of?: Document) => DocumentTree,
+  containerIn: (of: Document) => Container,
+  container: Container,
   changes: (() => TreeChange[]) | undefined,
 ): Steps {
   const moveBack = (node: OpId, from: Spot | null, to: Parent): Step => ({
@@ -274,12 +285,14 @@ function inverseInTree(
       );
   const { node, key } = set;
   const value = treeOf().spotOf(node) && treeOf().get(node, key);
-  return () => {
+  const stamp = rankAt({ container, target: node, key });
+  return ([op]) => {
     const written = treeOf().get(node, key);
     const run = (now: Document): void => {
-      const tree = treeOf(now);
-      if (tree.spotOf(node) !== undefined && isEqual(tree.get(node, key), written))
-        tree.set(node, key, value);
+      const place = { container: containerIn(now), target: node, key };
+      if (treeOf(now).spotOf(node) === undefined) return;
+      if (isEqual(treeOf(now).get(node, key), written)) writeRanked(now, place, { stamp, value });
+      else if (op) withdraw(now, place.container, op.id);
     };
     return [{ value, run }];
   };

@@ -88,20 +88,27 @@ test(
   },
 );
 
-test('a reading link opens no history, and `await using` closes a space', () =>
-  story(async committee => {
+test('a reading link opens no history', () =>
+  story(async (committee, world) => {
     const ana = await committee.join('Ana');
     await committee.keepOnly(ana);
     const id = ana.space.document('d').collection('items').add({ n: 1 });
     const rita = await committee.join('Rita', ana.space.locks.link('read'));
-    await expect(rita.space.document('d').collection('items').history(id)).rejects.toMatchObject({
-      name: 'ReadOnly',
-    });
-    {
-      await using space = ana.space;
-      expect(await space.document('d').collection('items').history(id)).toHaveLength(1);
-    }
-    await expect(ana.space.document('d').collection('items').history(id)).rejects.toMatchObject({
-      name: 'SpaceClosed',
-    });
+    const refusal = rita.space
+      .document('d')
+      .collection('items')
+      .history(id)
+      .catch((error: unknown) => error);
+    world.pauseFor(refusal);
+    expect(await refusal).toMatchObject({ name: 'ReadOnly' });
   }));
+
+test('`await using` closes a space', async () => {
+  const { spaces, ana } = await devices();
+  {
+    await using space = spaces[0];
+    const items = space.document('d').collection('items');
+    expect(await items.history(items.add({ n: 1 }))).toHaveLength(1);
+  }
+  await expect(ana.collection('items').history('any')).rejects.toMatchObject({ name: 'SpaceClosed' });
+});

@@ -26,21 +26,28 @@ const copiesKeyOf = (key: string): string => storedKeyOf(keyOf(key) ?? '', 'copi
 /** @internal */
 export const isCopiesKey = (storedKey: string): boolean => storedKey === copiesKeyOf(storedKey);
 
-/** @internal */
-export function noteCopy(document: Document, { parent, id }: Container, deleted: OpId, copy: OpId): void {
-  if (parent === undefined || pathOf(id).length >= mapDepthMax) return;
-  new DocumentMap(new FixedBinding(document, parent))
-    .map(copiesKeyOf(id.key))
-    .gSet(opKey(deleted))
-    .add(opKey(copy));
-}
+/**
+ * What undos have recorded about a list or a tree.
+ * @internal
+ */
+export const copiesBeside = ({ parent, id }: Container): Container | undefined =>
+  parent?.child(copiesKeyOf(id.key), mapCode);
+
+/**
+ * The same, for editing. Undefined at the deepest level.
+ * @internal
+ */
+export const editCopies = (document: Document, { parent, id }: Container): DocumentMap | undefined =>
+  parent && pathOf(id).length < mapDepthMax
+    ? new DocumentMap(new FixedBinding(document, parent)).map(copiesKeyOf(id.key))
+    : undefined;
 
 /**
  * Where the item `id` and its copies are, in the order of their ids.
  * @internal
  */
 export function indexesOf(document: Document, container: Container, id: OpId | undefined): number[] {
-  const copies = container.parent?.child(copiesKeyOf(container.id.key), mapCode);
+  const copies = copiesBeside(container);
   const list = new DocumentList(new FixedBinding(document, container));
   const names = new Set(id && [opKey(id)]);
   // The loop also visits what it adds.

@@ -142,3 +142,63 @@ test('[REVERT3] typing and a multi-value register are steps of their own', async
     'red paint! ["b"]',
   ]);
 });
+
+test('[REVERT4] in a list and a tree, an undone mistake leaves another device’s write, also after a reload', async () => {
+  const { network, spaces, part, sync } = await devices();
+  const node = (document: SpaceDocument) => document.tree('tree').children()[0]!;
+  const set = (document: SpaceDocument, value: number) =>
+    document.transact(() => {
+      document.list('list').set(0, value);
+      document.tree('tree').set(node(document), 'price', value);
+    });
+  const remove = (document: SpaceDocument) =>
+    document.transact(() => {
+      document.list('list').delete(0);
+      document.tree('tree').delete(node(document));
+    });
+  const shown = (document: SpaceDocument) => [
+    document.list('list').toArray(),
+    document.tree('tree').get(node(document), 'price'),
+  ];
+  const names = ['early', 'late', 'deleted', 'both', 'lost'];
+  for (const document of names.map(name => spaces[0].document(name))) {
+    document.list('list').push(120);
+    document.tree('tree').create({ parent: 'root', index: 0 }, { price: 120 });
+  }
+  await sync();
+  part();
+  const [hers, his] = [
+    (name: string) => spaces[0].document(name),
+    (name: string) => spaces[1].document(name),
+  ];
+  set(his('lost'), 999);
+  await tick();
+  for (const name of names) set(hers(name), 150);
+  await tick();
+  for (const name of ['early', 'late', 'both']) set(his(name), 999);
+  remove(his('deleted'));
+  for (const document of [his('early'), his('deleted'), his('both'), hers('both')]) document.undo();
+  await sync();
+  for (const of of [hers, his])
+    for (const name of ['early', 'deleted']) expect(shown(of(name)), name).toEqual([[150], 150]);
+  for (const name of ['late', 'lost']) his(name).undo();
+  await sync();
+  hers('lost').undo();
+  for (let round = 0; round < 2; round++) await sync();
+  for (const space of spaces)
+    expect(names.map(name => shown(space.document(name)))).toEqual(
+      [150, 150, 150, 120, 120].map(price => [[price], price]),
+    );
+
+  part();
+  set(hers('both'), 160);
+  await tick();
+  set(his('both'), 999);
+  his('both').undo();
+  for (const space of spaces.slice(0, 2)) await space.close();
+  const [ana, bo] = [await network.open('Ana'), await network.open('Bo')];
+  for (const space of [ana, bo]) space.document('both').toJSON();
+  network.heal();
+  for (let round = 0; round < 2; round++) await network.sync(ana, bo);
+  for (const space of [ana, bo]) expect(shown(space.document('both'))).toEqual([[160], 160]);
+});

@@ -13,7 +13,7 @@ export const sitesOf = (space: Space) =>
 
 /** An earlier version kept the crew's tools in a list. Every device runs this, at each start. */
 export function toolsOf(space: Space) {
-  const crew = space.document('crew');
+  const crew = space.document<{ tools: string[]; 'tools-2': { id: string; name: string }[] }>('crew');
   const [list, tools] = [crew.list('tools'), crew.collection('tools-2')];
   for (const [index, name] of list.toArray().entries()) {
     const { replicaId, counter } = list.idAt(index);

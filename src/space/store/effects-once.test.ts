@@ -152,7 +152,7 @@ test('[STORE11] once() is true for each message exactly once, in any order, and 
   await vi.waitFor(() => expect(ids).toHaveLength(7), soon);
   expect(retried).toEqual([ids[2], ids[2]]);
   let runs = 0;
-  const property = fc.asyncProperty(fc.array(fc.nat(6), { maxLength: 12 }), async order => {
+  const property = fc.property(fc.array(fc.nat(6), { maxLength: 12 }), async order => {
     const stream = `run${String(runs++)}`;
     const asked = [...order, ...ids.keys()].map(at => String(ids[at]).replace('orders', stream));
     const answers = await store.transact(tx => asked.map(id => tx.once(id)));

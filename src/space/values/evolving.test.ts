@@ -110,7 +110,7 @@ describe('a field that becomes a text', () => {
     plain(bo).update(id, { notes: 'Roof leaks badly.' });
     texts(bo).text(id, 'notes').insert(0, '[bo]');
     await sync();
-    const notes = String(plain(ana).get(id)?.notes);
+    const notes = plain(ana).get(id)?.notes as string;
     expect(notes.replace('[ana]', '')).toBe('[bo]Roof leaks badly.');
     expect(notes).toContain('[ana]');
     await expectNotes(notes);
@@ -376,7 +376,7 @@ test(
     });
     const round = fc.record({ actions: fc.array(action, { maxLength: 8 }), absent: fc.nat(2) });
     let count = 0;
-    const property = fc.asyncProperty(fc.array(round, { minLength: 2, maxLength: 4 }), async rounds => {
+    const property = fc.property(fc.array(round, { minLength: 2, maxLength: 4 }), async rounds => {
       const documents = spaces.map(space => space.document(String(count)));
       count++;
       // Cy has not updated.
@@ -412,13 +412,13 @@ test(
           else if (type === 'move') app.move(record.id, at);
           else if (type === 'delete' && at < 3) deleted.add((app.delete(record.id), record.id));
           else if (type === 'mistake') {
-            app.update(record.id, { [title]: 'MISTAKE', notes: `MISTAKE ${String(record.notes)}` });
+            app.update(record.id, { [title]: 'MISTAKE', notes: `MISTAKE ${record.notes as string}` });
             documents[device]?.undo();
           } else {
             const word = `<${String(count++)}>`;
             words.push([record.id, word]);
             app.update(record.id, {
-              notes: at % 2 ? `${word} ${String(record.notes)}` : `${String(record.notes)} ${word}`,
+              notes: at % 2 ? `${word} ${record.notes as string}` : `${record.notes as string} ${word}`,
             });
           }
         }
@@ -436,7 +436,7 @@ test(
       expect(JSON.stringify(stored.toJSON())).not.toContain('MISTAKE');
       for (const [id, word] of words) if (!deleted.has(id)) expect(stored.get(id)?.notes).toContain(word);
       for (const id of live) {
-        expect(String(stored.get(id)?.notes).match(/start/g)).toHaveLength(1);
+        expect((stored.get(id)?.notes as string).match(/start/g)).toHaveLength(1);
         const history = await stored.history(id);
         expect(
           (await plain(documents[2]!).history(id)).map(({ version, fields }) => ({ version, fields })),

@@ -58,18 +58,23 @@ export function indexesOf(document: Document, container: Container, id: OpId | u
   return ids.sort(compareOpIds).flatMap(one => list.indexOf(one) ?? []);
 }
 
-const duplicatesIn = ({ id, loadedLeaf }: Container): IdRange[] | undefined =>
-  id.kind === textKind.code ? (loadedLeaf as Text | undefined)?.extras?.restores.duplicates : undefined;
+const duplicatesIn = (text: Container): IdRange[] | undefined =>
+  text.id.kind === textKind.code
+    ? (text.loadedLeaf as Text | undefined)?.extras?.restores.duplicates
+    : undefined;
 
 /**
- * The records of copies, and the texts that have characters twice: on these stored paths, or else outside collections.
+ * The records of copies, and the texts that have characters twice: on these stored paths, or else in all that
+ * has been decoded outside collections.
  * @internal
  */
 export function withCopies(map: Container, paths: readonly (readonly string[])[] | undefined): Container[] {
   const below = paths && Map.groupBy(paths, path => path[0]);
   return [...(below ?? map.children).keys()].flatMap(key =>
     (key === undefined || (!below && isCollectionKey(key)) ? [] : map.under(key)).flatMap(child => {
-      if (isCopiesKey(child.id.key) || duplicatesIn(child)?.length) return child;
+      if (isCopiesKey(child.id.key)) return child;
+      if (child.isAsStored) return [];
+      if (duplicatesIn(child)?.length) return child;
       return child.id.kind === mapCode
         ? withCopies(
             child,

@@ -130,7 +130,7 @@ test('[REVERT3] typing and a multi-value register are steps of their own', async
   notes(bo).text(id, 'body').insert(9, '!');
   await sync();
   const after = (direction: 'undo' | 'redo') =>
-    ana[direction]() && `${String(notes(ana).get(id)?.body)} ${JSON.stringify(choice.values())}`;
+    ana[direction]() && `${notes(ana).get(id)?.body as string} ${JSON.stringify(choice.values())}`;
   expect((['undo', 'undo', 'undo', 'undo', 'redo', 'redo', 'redo', 'redo'] as const).map(after)).toEqual([
     'Buy red paint! ["b"]',
     'Buy paint! ["b"]',

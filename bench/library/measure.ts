@@ -186,6 +186,15 @@ export async function measure(
       for (let run = 0; run < options.runs; run++)
         for (const one of contestants)
           report({ call: reopening, mode: 'alone', library: one.library, microseconds: await one.reopen() });
+    if (subject.firstCall !== undefined && options.calls?.test(reopening) !== false) {
+      const microseconds = await round(own, subject.firstCall, 'wait', 'alone', 1);
+      report({
+        call: `${reopening}, then ${subject.firstCall}`,
+        mode: 'alone',
+        library: own.library,
+        microseconds,
+      });
+    }
     deepStrictEqual(await shownBy(own.first), before, `${subject.name} differs after reopening`);
     for (const [call, type] of Object.entries(subject.calls)) {
       if (options.calls?.test(call) === false) continue;

@@ -182,6 +182,7 @@ const Item = z.object({
 /** Records that an earlier version wrote, as a later one sees them. */
 const evolving = subject({
   name: 'schema',
+  firstCall: 'Collection.history of three changes',
   calls: {
     'Collection.history of three changes': 'wait',
     'Collection.at': 'wait',
@@ -202,7 +203,10 @@ const evolving = subject({
     });
     const fieldsOf = (i: number) => ({ title: `Item ${i}`, done: false, order: i });
     if (items.ensure('first', fieldsOf(0))) for (const order of [1, 2]) items.update('first', { order });
-    const add = (i: number) => (items.ensure(`id${i}`, fieldsOf(i)), ids.push(`id${i}`));
+    const add = (i: number) => {
+      items.ensure(`id${i}`, fieldsOf(i));
+      ids.push(`id${i}`);
+    };
     let version: string | undefined;
     return {
       ...inDocument(document),

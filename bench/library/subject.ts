@@ -74,6 +74,8 @@ export interface Subject<Name extends string = string, Id = unknown, Native = un
   readonly peerLimit?: number;
   /** The most that `call` with a new snapshot may cost, as a multiple of the peer's snapshot. */
   readonly snapshotLimit?: { readonly call: NoInfer<Name>; readonly limit: number };
+  /** A call that costs more the first time after reopening, which is timed apart. */
+  readonly firstCall?: NoInfer<Name>;
   /** Larger sizes are divided by ten until they fit. */
   readonly sizeMax?: number;
   readonly hasStore?: true;

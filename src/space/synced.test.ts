@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { readOptions as readPeerOptions } from '../../headless/options.ts';
 import { readOptions } from '../../signaling-server/options.mjs';
 import { VirtualDevice } from '../sim/year/device.ts';
@@ -6,6 +6,7 @@ import { VirtualWorld } from '../sim/year/world.ts';
 import { serversOf, SpaceClosed } from './node.ts';
 import { soon, useSpaces } from './spaces.testing.ts';
 import { Synced } from './synced.ts';
+import { TestNetwork } from './testing.ts';
 
 const { open, signaling } = useSpaces();
 
@@ -91,3 +92,24 @@ test('commands accept --flag=value, and name an unknown flag', () => {
   expect(readOptions(['--port=8081'], {})).toMatchObject({ value: { port: 8081 } });
   expect(JSON.stringify(readPeerOptions(['--data=x', '--nonsense'], {}))).toContain('is not an option');
 });
+
+test(
+  'a folder that is opened with the link after an erasure is not synced before it shows its own unsent edits',
+  { tags: 'rest', timeout: 120_000 },
+  async () => {
+    const devices = new TestNetwork();
+    onTestFinished(() => devices.close());
+    const [ana, bo] = [await devices.open('Ana'), await devices.open('Bo')];
+    ana.document('d').list('items').push('sent');
+    await devices.sync(ana, bo);
+    devices.partition(['Bo']);
+    bo.document('d').list('items').push('unsent');
+    await bo.close();
+    expect(await ana.locks.eraseHistory('Ana')).toEqual({ ok: true });
+    await expect.poll(() => ana.link, { timeout: 60_000 }).not.toBe('');
+    devices.heal();
+    const again = await devices.open('Bo', { link: ana.link });
+    await again.whenSynced();
+    expect(again.document('d').list('items').toArray()).toEqual(['sent', 'unsent']);
+  },
+);

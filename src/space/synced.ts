@@ -30,6 +30,9 @@ export class Synced {
   holds({ copies }: SyncStatus): boolean {
     const { replica } = this.#driver;
     if (replica.verification.type === 'promised') return false;
+    // After an erasure, its own unsent edits show only once they are carried into the new log (ERASE5).
+    const { gate } = replica;
+    if (gate !== undefined && !gate.isReader && (gate.isBehind || gate.leftovers.length > 0)) return false;
     const links = [...replica.links].filter(
       ({ peer, resyncing, silent }) => peer !== undefined && replica.canReach(peer) && !resyncing && !silent,
     );

@@ -141,11 +141,10 @@ test('[STORE11] once() is true for each message exactly once, in any order, and 
     await store.transact(tx => {
       for (let at = 0; at < count; at++) tx.publish('orders', at);
     });
-  let hasFailed = false;
   const retried: string[] = [];
   const deliver = ({ id }: { id: string }) => {
     if (ids.length === 2) retried.push(id);
-    if (ids.length === 2 && !hasFailed && (hasFailed = true)) throw new Error('not now');
+    if (retried.length === 1) throw new Error('not now');
     ids.push(id);
   };
   store.relay('orders', deliver, { onError: () => undefined });

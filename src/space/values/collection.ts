@@ -33,7 +33,7 @@ export interface CollectionOptions<Item = AnyRecord> {
   /** Fields that are stored as texts, so that concurrent edits of one field merge. Of any other, the last write wins. */
   readonly texts?: readonly TextField<Item>[];
   /** For a field that was renamed, the name that it is stored under: `{ title: 'name' }`. */
-  readonly storedAs?: { readonly [Field in Exclude<keyof Item, 'id'>]?: string };
+  readonly storedAs?: Readonly<Partial<Record<Exclude<keyof Item, 'id'>, string>>>;
 }
 
 /** The records that `Schema` gives. */

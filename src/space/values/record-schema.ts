@@ -31,7 +31,10 @@ interface Validated {
   readonly value?: object;
   readonly issues?: readonly SchemaIssue[] | undefined;
 }
-type Verdict = { readonly record: AnyRecord; readonly issues?: InvalidRecord['issues'] };
+interface Verdict {
+  readonly record: AnyRecord;
+  readonly issues?: InvalidRecord['issues'];
+}
 
 /** @internal */
 export const pathOfIssue = ({ path = [] }: SchemaIssue): string[] =>
@@ -132,7 +135,7 @@ export class RecordLens {
       const [last, all] = [this.#stored, this.#all];
       const items: AnyRecord[] = [];
       this.#all = stored.map((record, at) => {
-        const verdict = (record === last[at] && all[at]) || this.verdictOf(record);
+        const verdict = (record === last[at] ? all[at] : undefined) ?? this.verdictOf(record);
         if (!verdict.issues) items.push(verdict.record);
         return verdict;
       });

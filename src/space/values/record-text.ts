@@ -37,7 +37,10 @@ export class RecordTextBinding extends PathBinding {
 
   override transact(edits: () => void): undefined {
     const conversion = this.#conversion;
-    if (conversion === undefined) return super.transact(edits);
+    if (conversion === undefined) {
+      super.transact(edits);
+      return;
+    }
     this.#host.atomically(() => {
       this.#host.undo.without(() => {
         this.#writeCell();

@@ -118,17 +118,17 @@ export class UndoStacks {
     this.#gesture = undefined;
     for (let steps; (steps = this.#stacks[direction].pop()) !== undefined;) {
       const left = steps;
-      let wasDone = false;
+      const results = new Set<unknown>();
       while (left.length > 0)
         commit(document => {
           for (let bytes = 0, step; (step = left.at(-1)) !== undefined; left.pop()) {
             const isFirst = bytes === 0;
             bytes += stepBytes + valueKey(step.value ?? null).length;
             if (bytes > transactionBytes && !isFirst) return;
-            if (step.run(document) === true) wasDone = true;
+            results.add(step.run(document));
           }
         });
-      if (this.#close(direction === 'undo' ? 'redo' : 'undo') || wasDone) return true;
+      if (this.#close(direction === 'undo' ? 'redo' : 'undo') || results.has(true)) return true;
     }
     return false;
   }

@@ -377,3 +377,19 @@ test(
     expect(all(await reopened('bo', bo))).toEqual(expected);
   },
 );
+
+test('a loop that writes far too much is stopped early, and a page refuses to outgrow its limit', async () => {
+  await using space = await openSpace({ folder });
+  const document = space.document('d');
+  let added = 0;
+  const fill = () =>
+    document.transact(() => {
+      for (; added < 100_000; added++) document.collection('c').add({ title: 'x'.repeat(100) });
+    });
+  expect(fill).toThrow(expect.objectContaining({ name: 'TransactionTooLarge' }) as Error);
+  expect([added < 10_000, document.toJSON()]).toEqual([true, {}]);
+  const long = 'x'.repeat(4_000_001);
+  for (const write of [() => space.page.insert(0, long), () => space.page.set(long)])
+    expect(write).toThrow('a page has at most 4000000 characters');
+  expect(space.page.length).toBe(0);
+});

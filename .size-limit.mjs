@@ -41,7 +41,7 @@ export default [
   ...catalogues.map(file => ofApp(file, [file], 48)),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),
-  await ofExport('space', 'openSpace', 219),
+  await ofExport('space', 'openSpace', 221),
   await ofExport('crdt', 'GCounter', 5),
   await ofExport('consensus', 'FencedResource', 5),
   await ofExport('replication', 'quorumPresets', 5),

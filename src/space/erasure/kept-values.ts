@@ -6,7 +6,7 @@ import { mapCode, textKind } from '../../crdt/document/kinds.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { Value } from '../../crdt/value.ts';
 import { cellOf, type Cell } from '../values/cells.ts';
-import { seedIn } from '../values/converted-text.ts';
+import { seedIn } from '../values/seeds.ts';
 import { isFields, mapIn, slotOf, storedKeyOf, type MapView } from '../values/slots.ts';
 
 /** Undefined if the text does not know this character. */

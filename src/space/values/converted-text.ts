@@ -5,9 +5,6 @@
  * A device that has not seen the conversion may still write a plain string. Its difference from the seed is merged in
  * the same way, so any number of devices can do that. Readers do it in a copy, and the next edit stores it.
  */
-import { toHex, utf8 } from '../../base/bytes.ts';
-import { nobleCrypto } from '../../base/crypto.ts';
-import type { ReplicaId } from '../../base/ids.ts';
 import { opId, type OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import { Document } from '../../crdt/document/document.ts';
@@ -16,31 +13,12 @@ import { DocumentText } from '../../crdt/document/handles/text.ts';
 import { textKind } from '../../crdt/document/kinds.ts';
 import { logContext } from '../../crdt/log-context.ts';
 import { insertOp, type IdRange } from '../../crdt/text/messages.ts';
-import { sharedAuthorPrefix, sharedInsertOp } from '../../crdt/text/shared-insert.ts';
+import { sharedInsertOp } from '../../crdt/text/shared-insert.ts';
 import { shownPositions } from '../../crdt/text/shown-positions.ts';
 import type { Text } from '../../crdt/text/text.ts';
-import type { Value } from '../../crdt/value.ts';
 import { diffText } from '../text-diff.ts';
 import type { Cell } from './cells.ts';
-
-/** @internal */
-export type Seed = readonly [author: ReplicaId, text: string];
-
-const authorOf = (...parts: Value[]): ReplicaId =>
-  (sharedAuthorPrefix + toHex(nobleCrypto.sha256(utf8(JSON.stringify(parts))))).slice(0, 32) as ReplicaId;
-
-/** @internal */
-export const seedOf = (text: string): Seed => [authorOf(text), text];
-
-/**
- * Empty unless `text` has its characters, since any writer can store anything.
- * @internal
- */
-export function seedIn(text: Text, value: Value): Seed {
-  const [author, seed] = [value].flat();
-  const isKnown = typeof seed === 'string' && text.tree.agents.get(author as ReplicaId)?.end === seed.length;
-  return isKnown ? (value as Seed) : seedOf('');
-}
+import { authorOf, seedIn, type Seed } from './seeds.ts';
 
 /**
  * Deletes those of these characters that are shown.

@@ -4,9 +4,10 @@ import type { Document } from '../../crdt/document/document.ts';
 import { registerKind, textKind } from '../../crdt/document/kinds.ts';
 import { erasedNameOf } from '../../replica/documents/erased-names.ts';
 import { firstStamp, writeCell } from './cells.ts';
-import { editedCopy, insertShared, mergeRivals, seedOf } from './converted-text.ts';
+import { editedCopy, insertShared, mergeRivals } from './converted-text.ts';
 import type { CollectionHost } from './collection.ts';
 import { PathBinding } from './path-binding.ts';
+import { seedOf } from './seeds.ts';
 import { storedKeyOf } from './slots.ts';
 
 /** @internal */

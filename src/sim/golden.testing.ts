@@ -7,12 +7,12 @@ import { runPlan } from './sync/run.ts';
 import { scenarioOf } from './sync/scenarios.ts';
 
 export const goldenRuns: readonly (readonly [scenario: string, seed: string, hash: string])[] = [
-  ['sync', '1', '13c0d73616d37e76'],
-  ['sync', '4', 'b1fa51cf45be29c9'],
-  ['sync', '9', '528b4dfb9f611700'],
-  ['the-network-is-reliable', '0', 'fdb7126b1bbbac99'],
-  ['crash-recovery', '0', '378732afbccf88cf'],
-  ['byzantine-oversized', '0', 'fd901e0f5bf6a633'],
+  ['sync', '1', 'cf40f7faf2bb941b'],
+  ['sync', '4', '767a6389dfbd8543'],
+  ['sync', '9', 'dcfd1fc2db9608ce'],
+  ['the-network-is-reliable', '0', 'e4306522bdf5a421'],
+  ['crash-recovery', '0', '5ee158de68fb2e56'],
+  ['byzantine-oversized', '0', '75811d5b532d6fe6'],
 ];
 const minutes = 0.5;
 

@@ -36,7 +36,7 @@ export function erasurePortOf({ delivery, log, ownLog, writeQueue }: Wiring): Er
     isStored: id => log.has(id) && writeQueue.has(id),
     save: () => documents.save(),
     hasStates: () => delivery.hasStates,
-    show: states => void delivery.restoreStates({ states, later: [] }),
+    show: states => delivery.show(states),
     dependOn: logs => void ownLog.alsoNamed.push(...logs.flatMap(name => log.tailOf(name)?.id ?? [])),
     addSections: sections => sections.forEach(section => documents.addPending(section)),
     carry: (operations, encoded) => {

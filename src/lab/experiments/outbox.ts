@@ -98,5 +98,5 @@ export const story: Story = {
     story: 'outbox',
   },
   mustHappen: [endsWith(/dual write: 1\. By the outbox: 0; it has sent 1, and 0 came twice/)],
-  hash: '83133c68d3c19642',
+  hash: 'd8273c1693900a64',
 };

@@ -16,7 +16,7 @@ import { changesBetween } from '../documents/changes-between.ts';
 import type { PeerNetwork } from '../peers/peer-network.ts';
 import type { ReplicaConfig } from '../config.ts';
 import type { Devices } from '../peers/devices.ts';
-import { Documents } from '../documents/documents.ts';
+import { Documents, type SavedDocuments } from '../documents/documents.ts';
 import type { WriteQueue } from '../disk/write-queue.ts';
 import type { Output } from '../output.ts';
 import type { OwnLog } from './own-log.ts';
@@ -151,11 +151,19 @@ export class Delivery {
     if (log.floor === undefined) return;
     for (const published of config.gate?.statesIn(batch, log) ?? []) {
       if (published === 'lacking') this.#lacksBatches = true;
-      else if (published === 'malformed' || !this.restoreStates(published))
+      else if (published === 'malformed' || !this.#restoreStates(published))
         output.refuse('states: malformed', batch.replicaId);
     }
   }
-  restoreStates({ states, later }: PublishedStates): boolean {
+  /** For a replica that is taking another's place. Editors compare the two themselves, so it causes no effects. */
+  show(states: SavedDocuments): void {
+    const documents = this.newDocuments();
+    documents.restoreLazily(this.#documents.save());
+    documents.restoreLazily(states);
+    this.#documents = documents;
+    this.hasStates = true;
+  }
+  #restoreStates({ states, later }: PublishedStates): boolean {
     const documents = this.newDocuments();
     documents.restoreLazily(this.#documents.save());
     if (documents.restore(states) !== undefined) return false;

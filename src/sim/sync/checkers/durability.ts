@@ -8,6 +8,9 @@ import type { Log } from '../ledger.ts';
 import { codeOf, Peek, replicaAt, sequenceAt } from '../peek.ts';
 import type { CheckedReplica, CheckedWorld } from './checked.ts';
 import { nameOf } from './causality.ts';
+import { decodeBatch } from '../../../sync/batch.ts';
+import { nobleCrypto } from '../../../base/crypto.ts';
+import { tabIndexMax } from '../../../base/limits.ts';
 
 const persist = 'persist before send';
 const acknowledge = 'acknowledge after persist';
@@ -89,8 +92,11 @@ export class Durability implements SyncChecker<CheckedReplica> {
     this.#world.counts.commits++;
     if (snapshot) this.#world.counts.snapshots++;
     const bit = 1n << BigInt(process.node.device.index);
-    for (const { replicaId, sequence, batchId } of batches) {
+    for (const { replicaId, sequence, batchId, bytes } of batches) {
       const log = this.#world.ledger.log(replicaId);
+      // No replica closes the batches of a state log. Their author stores them first.
+      if (log.entries[sequence] === undefined && isOfStateLog(bytes))
+        this.#world.ledger.note(replicaId, sequence, { id: batchId, past: undefined });
       const entry = log.entries[sequence];
       if (entry?.id === batchId) {
         entry.holders |= bit;
@@ -163,4 +169,12 @@ export class Durability implements SyncChecker<CheckedReplica> {
       );
     }
   }
+}
+
+function isOfStateLog(bytes: Uint8Array): boolean {
+  const batch = decodeBatch(nobleCrypto, bytes);
+  if (!batch.ok) return false;
+  const { body, replicaId } = batch.value;
+  if (body.type === 'certificate') return body.tabIndex === tabIndexMax;
+  return body.type === 'operations' && (body.sections[0]?.documentId as string | undefined) === replicaId;
 }

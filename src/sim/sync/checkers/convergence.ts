@@ -6,6 +6,7 @@
 import { must, type SyncChecker } from '../../checker.ts';
 import type { CheckedReplica, CheckedWorld } from './checked.ts';
 import { nameOf } from './causality.ts';
+import { publishedKey } from '../../../space/readers/omissions.ts';
 
 const invariant = 'the same batches give the same text';
 const remembered = 100_000;
@@ -15,6 +16,12 @@ export function shownBy({ mirrors }: CheckedReplica): number {
   let text = 0;
   for (const mirror of mirrors.values()) text = Math.imul(text, 31) + mirror.hash + mirror.length;
   return text | 0;
+}
+
+/** A reader at a floor whose states have not arrived shows what it showed before, or nothing (READER6). */
+function lacksStates({ replica }: CheckedReplica): boolean {
+  const { floor } = replica.batchLog;
+  return floor !== undefined && !replica.document(floor.hash).root.has(publishedKey);
 }
 
 export class Convergence implements SyncChecker<CheckedReplica> {
@@ -31,7 +38,7 @@ export class Convergence implements SyncChecker<CheckedReplica> {
   }
 
   after(process: CheckedReplica): void {
-    if (!process.changed || this.#world.forked || process.replica.isBatching) return;
+    if (!process.changed || this.#world.forked || process.replica.isBatching || lacksStates(process)) return;
     process.changed = false;
     const text = shownBy(process);
     const known = this.#textOf.get(process.seenKey);
@@ -49,7 +56,7 @@ export class Convergence implements SyncChecker<CheckedReplica> {
   checkpoint(processes: readonly CheckedReplica[]): void {
     if (this.#world.forked) return;
     const texts = new Map<number, string[]>();
-    for (const process of processes) {
+    for (const process of processes.filter(one => !lacksStates(one))) {
       if (process.replica.isBatching) continue;
       const shown = this.#world.documents.map(documentId => process.replica.text(documentId).toString());
       const known = texts.get(process.seenKey);

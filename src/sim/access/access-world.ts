@@ -31,6 +31,7 @@ import { Signaling, type Occupant } from './signaling.ts';
 import { noSituations, type Situation } from './situations.ts';
 import { TabProcess } from './tab-process.ts';
 import type { TabView } from './tab-view.ts';
+import { isOfStateLog } from '../sync/checkers/durability.ts';
 
 export type AccessNode = Node<AccessDevice, TabProcess>;
 
@@ -230,6 +231,8 @@ export class AccessWorld {
     this.#commits.set(transaction, () => {
       const own = sign && batches[sign.batch];
       if (own !== undefined) this.checker.wrote(tab, own.bytes, under);
+      for (const { batchId, bytes } of batches)
+        if (!this.history.batches.has(batchId) && isOfStateLog(bytes)) this.checker.wrote(tab, bytes, under);
       if (transaction.snapshot) tab.node.device.snapshotSecret = tab.secret;
       // Packing brings nothing new.
       const received = packed ? [] : batchesInPacks(packs).map(batch => ({ ...batch, batchId: batch.id }));

@@ -171,7 +171,7 @@ export class Durability implements SyncChecker<CheckedReplica> {
   }
 }
 
-function isOfStateLog(bytes: Uint8Array): boolean {
+export function isOfStateLog(bytes: Uint8Array): boolean {
   const batch = decodeBatch(nobleCrypto, bytes);
   if (!batch.ok) return false;
   const { body, replicaId } = batch.value;

@@ -165,6 +165,15 @@ function editorOn(view: EditorView): Editor {
     type(text) {
       for (const key of text) view.dispatch(view.state.tr.insertText(key));
     },
+    moveBlocks(first, next, target) {
+      const { doc, tr } = view.state;
+      const [from = 0, to = 0, at = 0] = [first, next, target].map(word =>
+        word === undefined
+          ? doc.content.size
+          : doc.resolve(positionOf(doc, { word, side: 'start' })).before(1),
+      );
+      view.dispatch(tr.delete(from, to).insert(tr.mapping.map(at), doc.slice(from, to).content));
+    },
     link(href) {
       const { tr, selection } = view.state;
       view.dispatch(tr.addMark(selection.from, selection.to, marks.link.create({ href })));

@@ -4,9 +4,12 @@
  */
 import { opKey, type OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
+import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import {
+  LabelWriter,
   cellKey,
+  closingColumn,
   delimiterRow,
   headRow,
   positionOfCharacter,
@@ -67,6 +70,38 @@ function reviveCells(transaction: TextTransaction, cell: CellLabel, deletedWith:
   recordRestores(transaction);
 }
 
+/** Adds the row or column of `cell`, if it was made where the table stood before it moved. Tidying adds its other cells. */
+function addMissing(transaction: TextTransaction, cell: CellLabel): void {
+  for (const axis of ['row', 'column'] as const) {
+    const reading = new LabelledTables(transaction.text);
+    const shown = reading.shown(cell.table);
+    const closing = axis === 'row' ? shown.at(-1) : shown.find(isClosing);
+    if (
+      !reading.isTrusted(cell.table) ||
+      closing === undefined ||
+      shown.some(pipe => pipe[axis] === cell[axis])
+    )
+      continue;
+    const writer = new LabelWriter(transaction);
+    if (axis === 'row') {
+      transaction.replace(closing.at + 1, closing.at + 1, '\n|');
+      writer.cell(transaction.idAt(closing.at + 2), { ...cell, column: closingColumn });
+    } else {
+      transaction.insertBefore(closing.at, '|  ');
+      writer.cell(transaction.idAt(closing.at), { ...cell, row: headRow });
+    }
+  }
+}
+
+/** What the entries hold, by the cells of the table as it is now. */
+function displacedAtHome(text: Text, parts: readonly ReviewEntry[]): Displaced[] {
+  const reading = new LabelledTables(text);
+  return displacedIn(text, parts).map(one => ({
+    ...one,
+    cell: { ...one.cell, table: reading.homeOf(one.cell.table) },
+  }));
+}
+
 /** `wasShown`: the cell already exists again, so the text must not run into what it holds. */
 function restoreText(transaction: TextTransaction, displaced: Displaced, wasShown: boolean): void {
   const { text } = transaction;
@@ -98,7 +133,7 @@ function restoreText(transaction: TextTransaction, displaced: Displaced, wasShow
 /** Tombstones have no text, so the rest of a row comes from the log. This reads back as far as its deletion. */
 async function readDeletions(page: PageSession, parts: readonly ReviewEntry[]): Promise<void> {
   const { history } = page;
-  const cells = new Set(displacedIn(page.crdt(), parts).map(({ cell }) => cellKey(cell)));
+  const cells = new Set(displacedAtHome(page.crdt(), parts).map(({ cell }) => cellKey(cell)));
   const deleted = [...new LabelledTables(page.crdt()).tables.values()]
     .flat()
     .filter(pipe => !pipe.isShown && cells.has(cellKey(pipe)));
@@ -119,15 +154,16 @@ export async function restoreDisplaced(
   page.transact(transaction =>
     transaction.untracked(() => {
       const { text } = transaction;
-      const cells = displacedIn(text, parts).map(({ cell }) => cell);
+      const cells = displacedAtHome(text, parts).map(({ cell }) => cell);
       const shown = new LabelledTables(text).shown(cells[0]?.table ?? '');
       labelTables(
         transaction,
         shown.slice(0, 1).map(({ at }) => ({ from: at, to: at })),
       );
       for (const cell of cells) reviveCells(transaction, cell, deletedWith);
-      left.push(...tidyText(transaction));
-      for (const one of displacedIn(text, parts))
+      for (const cell of cells) addMissing(transaction, cell);
+      left.push(...tidyText(transaction, 'moved'));
+      for (const one of displacedAtHome(text, parts))
         restoreText(
           transaction,
           one,

@@ -30,14 +30,17 @@ export interface MovedLine {
 }
 
 export interface Move {
-  /** A Lamport clock. Of two moves of one line the later counts. */
+  /**
+   * A Lamport clock. Of two moves of one line the later counts. It advances by the number of lines, so that a section
+   * usually wins over one of its lines, which would otherwise stay where the section was.
+   */
   readonly time: number;
   readonly replicaId: ReplicaId;
   readonly lines: readonly MovedLine[];
 }
 
-/** A longer passage moves without a record. */
-export const movedUnitsMax = 20_000;
+/** A longer passage moves without a record. The largest table that is drawn fits. */
+export const movedUnitsMax = 64_000;
 /** The record must fit into the batch of its move. */
 const recordUnitsMax = 200_000;
 
@@ -82,7 +85,7 @@ export function recordMove(transaction: TextTransaction, lines: readonly MovedLi
   if (marked === undefined) return;
   const value = lines.map(line => encodeLine(line, marked));
   const marks = transaction.text.extras?.marks.ops() ?? [];
-  const time = marks.reduce((latest, op) => Math.max(latest, timeOf(op)), 0) + 1;
+  const time = marks.reduce((latest, op) => Math.max(latest, timeOf(op)), 0) + lines.length;
   if (JSON.stringify(value).length <= recordUnitsMax) transaction.tag(marked, `move1 ${String(time)}`, value);
 }
 

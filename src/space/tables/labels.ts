@@ -55,12 +55,21 @@ export interface Labels {
   readonly moves: ReadonlyMap<string, Move>;
   /** Tables whose Markdown was edited by hand since they were last labelled. */
   readonly loose: ReadonlySet<string>;
+  /** For each table that a move has written, the table that was first moved. */
+  readonly origins: ReadonlyMap<string, string>;
   /** A Lamport clock: the highest time of any label. */
   readonly time: number;
 }
 
 const prefix = 'table1';
-const none: Labels = { pipes: [], byId: new Map(), moves: new Map(), loose: new Set(), time: 0 };
+const none: Labels = {
+  pipes: [],
+  byId: new Map(),
+  moves: new Map(),
+  loose: new Set(),
+  origins: new Map(),
+  time: 0,
+};
 const cache = new WeakMap<Text, { readonly version: number; readonly labels: Labels }>();
 
 export function labelsOf(text: Text): Labels {
@@ -85,6 +94,7 @@ export function decodeLabels({ tree }: Text, marks: readonly MarkOp[]): Labels {
   const gone = new Set<string>();
   const moves = new Map<string, Move>();
   const loose = new Set<string>();
+  const origins = new Map<string, string>();
   for (const { op, fields } of records) {
     const [type, table = '', ...rest] = fields;
     const { id } = op.start;
@@ -100,14 +110,19 @@ export function decodeLabels({ tree }: Text, marks: readonly MarkOp[]): Labels {
     } else if (type === 'gone') gone.add(opKey(id));
     else if (type === 'none') byId.delete(opKey(id));
     else if (type === 'loose') loose.add(table);
+    else if (type === 'moved' && rest[0] !== undefined) origins.set(table, origins.get(rest[0]) ?? rest[0]);
   }
   for (const [key, pipe] of byId) if (gone.has(key)) byId.set(key, { ...pipe, isGone: true });
   const pipes = [...byId.values()]
     .map(pipe => ({ pipe, point: pointOf(tree, { id: pipe.id, assoc: 1 }) }))
     .sort((a, b) => comparePoints(tree, a.point, b.point))
     .map(({ pipe }) => pipe);
-  return { pipes, byId, moves, loose, time: records.at(-1)?.time ?? 0 };
+  return { pipes, byId, moves, loose, origins, time: records.at(-1)?.time ?? 0 };
 }
+
+/** Equal for a table and all the copies that moving it has made. */
+export const originOf = ({ origins }: Pick<Labels, 'origins'>, table: string): string =>
+  origins.get(table) ?? table;
 
 /**
  * Unlike `Text.indexOf`, it does not follow a deleted character to the copy that an undo has inserted for it.
@@ -151,6 +166,10 @@ export class LabelWriter {
 
   loose({ id, table }: Pipe): void {
     this.#transaction.tag(id, this.#name(`loose ${table}`));
+  }
+
+  moved(corner: OpId, table: string, source: string): void {
+    this.#transaction.tag(corner, this.#name(`moved ${table} ${source}`));
   }
 
   /** The only label that undo reverts. */

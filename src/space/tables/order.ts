@@ -9,8 +9,10 @@ import {
   delimiterRow,
   headRow,
   labelsOf,
+  originOf,
   pipesOf,
   type Axis,
+  type Labels,
   type Move,
   type Pipe,
 } from './labels.ts';
@@ -50,19 +52,21 @@ function replay(
 
 /** The orders of the tables in which something was moved, in text order. */
 export function tableOrders(text: Text): TableOrder[] {
-  const moves = [...labelsOf(text).moves.values()];
-  return moves.length === 0 ? [] : ordersAfter(moves, text.toString(), pipesOf(text));
+  const labels = labelsOf(text);
+  return labels.moves.size === 0 ? [] : ordersAfter(labels, text.toString(), pipesOf(text));
 }
 
-export function ordersAfter(all: readonly Move[], markdown: string, pipes: readonly Pipe[]): TableOrder[] {
+/** A table also has the moves that others made in it before it was cut and pasted. */
+export function ordersAfter(labels: Labels, markdown: string, pipes: readonly Pipe[]): TableOrder[] {
   const orders: TableOrder[] = [];
-  for (const table of new Set(all.map(move => move.table))) {
-    const own = pipes.filter(pipe => pipe.table === table);
+  const byOrigin = Map.groupBy(labels.moves.values(), ({ table }) => originOf(labels, table));
+  for (const [table, own] of Map.groupBy(pipes, pipe => pipe.table)) {
+    const moves = byOrigin.get(originOf(labels, table));
+    if (moves === undefined) continue;
     const headings = own.filter(({ row, column }) => row === headRow && column !== closingColumn);
     const first = headings.find(({ isShown }) => isShown);
     const [head, , ...body] = first ? tableLines(markdown, lineAt(markdown, first.at).from) : [];
     if (head === undefined) continue;
-    const moves = all.filter(move => move.table === table);
     const rowStarts = body.map(line => line.from + line.text.indexOf('|'));
     const rowPipes = own.filter(({ row }) => row !== headRow && row !== delimiterRow);
     const columnStarts = cellsIn(head.text, head.from).map(({ start }) => start - 1);

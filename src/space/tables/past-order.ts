@@ -23,16 +23,16 @@ function marksThen(text: Text, { marks, laterMarks }: PastText): MarkOp[] {
 }
 
 export function pastTableOrders(text: Text, past: PastText): TableOrder[] {
-  const { pipes, moves } = decodeLabels(text, marksThen(text, past));
-  if (moves.size === 0) return [];
+  const labels = decodeLabels(text, marksThen(text, past));
+  if (labels.moves.size === 0) return [];
   const ids = past.shown.flatMap(piece =>
     Array.from({ length: piece.text.length }, (_, at) => idAt(piece.id, at)),
   );
   const point = (id: OpId) => pointOf(text.tree, { id, assoc: 1 });
-  const placed = pipes.map(pipe => {
+  const placed = labels.pipes.map(pipe => {
     const compare = (at: number): number => comparePoints(text.tree, point(ids[at] as OpId), point(pipe.id));
     const at = lastWhere(ids.length, n => compare(n) < 0) + 1;
     return { ...pipe, at, isShown: at < ids.length && compare(at) === 0 };
   });
-  return ordersAfter([...moves.values()], past.shown.map(piece => piece.text).join(''), placed);
+  return ordersAfter(labels, past.shown.map(piece => piece.text).join(''), placed);
 }

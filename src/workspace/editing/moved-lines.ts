@@ -6,10 +6,13 @@ import type { OpId } from '../../crdt/context.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextSpan } from '../../space/codemirror/composition.ts';
 import { extentOf, idsIn, movedUnitsMax, type Extent, type MovedLine } from '../../space/pages/moves.ts';
-import { lineAt } from '../../space/tables/syntax.ts';
+import { lineAt, pipesIn, tableLines } from '../../space/tables/syntax.ts';
 import { marksOf } from '../text/line-marks.ts';
+import { tableOrders } from '../../space/tables/order.ts';
 
 export interface KnownLine {
+  /** Where it began when it was read. */
+  readonly from: number;
   readonly extent: Extent;
   readonly text: string;
   readonly ids: readonly OpId[];
@@ -21,10 +24,34 @@ export function linesIn(text: Text, { from, to }: TextSpan): KnownLine[] {
   return [...text.slice(from, to).matchAll(/[^\n]+/g)]
     .filter(([line]) => /[^\s*_~`]/.test(line))
     .map(({ index, 0: line }) => ({
+      from: from + index,
       extent: extentOf(text, from + index, from + index + line.length),
       text: line,
       ids: idsIn(text, from + index, from + index + line.length),
     }));
+}
+
+function withColumns(line: KnownLine, columns: readonly number[]): KnownLine {
+  const pipes = pipesIn(line.text);
+  if (pipes[0] !== 0 || pipes.length <= columns.length) return line;
+  const cells = [...columns.map(n => [pipes[n], pipes[n + 1]]), [pipes[columns.length], undefined]];
+  return {
+    ...line,
+    text: cells.map(([from, to]) => line.text.slice(from, to)).join(''),
+    ids: cells.flatMap(([from, to]) => line.ids.slice(from, to)),
+  };
+}
+
+/** The lines with their tables in the order in which those are drawn, and copied. */
+export function asDrawn(text: Text, lines: readonly KnownLine[]): readonly KnownLine[] {
+  return tableOrders(text).reduce((all, { from, rows, columns }) => {
+    const start = all.findIndex(line => line.from === from);
+    const table = start < 0 ? [] : all.slice(start, start + tableLines(text.toString(), from).length);
+    if (table.length <= rows.length) return all;
+    const indexes = [0, 1, ...rows.slice(1).map(row => row + 1)];
+    const drawn = indexes.flatMap(n => (table[n] ? withColumns(table[n], columns) : []));
+    return all.toSpliced(start, drawn.length, ...drawn);
+  }, lines);
 }
 
 /**

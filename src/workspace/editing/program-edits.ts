@@ -15,6 +15,7 @@ import { marksOf } from '../text/line-marks.ts';
 import { linesIn, paired, type KnownLine } from './moved-lines.ts';
 import { changesMarks, editMarkdown, editTable, inOldText, mayTouchTable } from './tables.ts';
 import type { TextSpan } from '../../space/codemirror/composition.ts';
+import { labelMovedTables } from '../merge/tables/moved-tables.ts';
 
 const headingsOf = ([head]: readonly TableLine[]): string[] => textsIn(head?.text ?? '');
 
@@ -74,9 +75,9 @@ function editColumns(transaction: TextTransaction, wanted: string): boolean {
   return isEdited;
 }
 
-/** The lines of text, without table rows. */
+/** The lines of text. A whole table counts as one, and other rows are left out. */
 function textLinesOf(markdown: string): (TextSpan & { readonly text: string; readonly content: string })[] {
-  return [...markdown.matchAll(/[^\n]+/g)]
+  const lines = [...markdown.matchAll(/[^\n]+/g)]
     .map(({ index: from, 0: text }) => ({
       from,
       to: from + text.length,
@@ -84,6 +85,13 @@ function textLinesOf(markdown: string): (TextSpan & { readonly text: string; rea
       content: marksOf(text).content,
     }))
     .filter(({ text, content }) => /[\p{L}\p{N}]/u.test(content) && !isRow(text));
+  const tables = tablesIn(markdown).map(rows => {
+    const [from, to] = [rows[0]?.from ?? 0, rows.at(-1)?.to ?? 0];
+    return { from, to, text: markdown.slice(from, to), content: markdown.slice(from, to) };
+  });
+  const isOutside = ({ from }: TextSpan): boolean =>
+    tables.every(table => from < table.from || from > table.to);
+  return [...lines.filter(isOutside), ...tables].sort((a, b) => a.from - b.from);
 }
 
 /** Moves the lines that `wanted` has in another order, which a difference of words would mix with their neighbours. */
@@ -98,7 +106,7 @@ function moveLines(transaction: TextTransaction, wanted: string): boolean {
   const staying = new Map(pairs.map(([i, j]) => [j, old[i]]));
   const stays = new Set(staying.values());
   const leaving = new Map(old.filter(line => !stays.has(line)).map(line => [line.content, line]));
-  const edits: (TextChange & { readonly source?: KnownLine | undefined })[] = [];
+  const edits: (TextChange & { readonly sources?: readonly KnownLine[] })[] = [];
   let above: TextSpan | undefined;
   for (const [j, line] of next.entries()) {
     above = staying.get(j) ?? above;
@@ -109,7 +117,7 @@ function moveLines(transaction: TextTransaction, wanted: string): boolean {
     const below = wanted.charAt(line.to + 1) === '\n' ? undefined : staying.get(j + 1);
     const at = below?.from ?? (above ? Math.min(above.to + 1, text.length) : 0);
     const insert = above?.to === at ? `\n${line.text}` : `${line.text}\n`;
-    edits.push({ from: at, to: at, insert, source: linesIn(text, source)[0] });
+    edits.push({ from: at, to: at, insert, sources: linesIn(text, source) });
     edits.push({ from: source.from, to: Math.min(source.to + 1, text.length), insert: '' });
   }
   let shift = 0;
@@ -122,11 +130,14 @@ function moveLines(transaction: TextTransaction, wanted: string): boolean {
     });
   if (changes.length === 0) return false;
   editMarkdown(transaction, changes);
-  const moved = changes.flatMap(({ from, insert, source }) =>
-    linesIn(text, { from, to: from + insert.length }).flatMap(copy => (source ? paired(source, copy) : [])),
+  const moved = changes.flatMap(({ from, insert, sources = [] }) =>
+    linesIn(text, { from, to: from + insert.length }).flatMap((copy, n) =>
+      sources[n] ? paired(sources[n], copy) : [],
+    ),
   );
   if (moved.reduce((units, { chars }) => units + chars.length, 0) <= movedUnitsMax)
     recordMove(transaction, moved);
+  labelMovedTables(transaction, moved);
   return true;
 }
 

@@ -6,7 +6,7 @@
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
-import { LabelWriter, labelsOf, type Axis, type Move } from '../../space/tables/labels.ts';
+import { LabelWriter, labelsOf, originOf, type Axis, type Move } from '../../space/tables/labels.ts';
 import { isDelimiterRow } from '../../space/tables/syntax.ts';
 import { LabelledTables } from '../merge/tables/labelled-tables.ts';
 import { labelGone, labelTables, maskOf, removedPipes, tableMargin } from '../merge/tables/labelling.ts';
@@ -124,8 +124,9 @@ export function editTable(
       side,
       target: target[axis],
     });
-  const hasMoves = [...labelsOf(transaction.text).moves.values()].some(
-    one => one.table === item.table && one.axis === axis,
+  const labels = labelsOf(transaction.text);
+  const hasMoves = [...labels.moves.values()].some(
+    one => originOf(labels, one.table) === originOf(labels, item.table) && one.axis === axis,
   );
   if (changes.length === 0) move();
   // A new row keeps its position even if an undo has to leave the row, because it holds someone else's text.

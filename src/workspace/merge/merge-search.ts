@@ -13,6 +13,7 @@ import { ContinuedValues } from './continued-values.ts';
 import { TypedLines, typingPauseMs } from './typed-lines.ts';
 import { rejoinLineEnd } from './markup/line-ends.ts';
 import { idAt } from '../../crdt/text/id-range.ts';
+import { labelsOf } from '../../space/tables/labels.ts';
 
 /** The log is searched once it has been quiet for this long, … */
 const quietMs = 500;
@@ -108,9 +109,9 @@ export class MergeSearch {
     }
     const window = concurrent ?? heldBatches(replica.delivered);
     const { length } = replica.delivered;
-    for (const documentId of textsIn(window)) {
-      if (!session.isInWorkspace(documentId)) continue;
-      tidyPage(session, documentId);
+    const texts = [...textsIn(window)].filter(id => session.isInWorkspace(id));
+    for (const documentId of texts) {
+      tidyPage(session, documentId, 'moved');
       this.#continuedValues.restore(documentId);
     }
     rejoinLineEnds(session, window, this.#typedLines);
@@ -121,6 +122,9 @@ export class MergeSearch {
       mayWait ? this.#typedLines.in(id) : () => false,
     );
     if (outcome === 'not-ready') return false;
+    // What could not follow a moved table goes to Review.
+    for (const id of outcome === 'done' ? texts : [])
+      if (labelsOf(replica.text(id)).origins.size > 0) tidyPage(session, id, 'none');
     const found = lossesIn(loggedEditsOf(window), {
       catalogueId: session.catalogueId,
       document: documentId => replica.document(documentId),

@@ -7,8 +7,14 @@ import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
 import type { TextSpan } from '../../../space/codemirror/composition.ts';
 import { pagePosition } from '../../../space/codemirror/held-changes.ts';
 import { recordMove } from '../../../space/pages/moves.ts';
-import { isRow } from '../../../workspace/merge/markup/layout.ts';
-import { linesIn, paired, withMarks, type KnownLine } from '../../../workspace/editing/moved-lines.ts';
+import { clearMovesOf, labelMovedTables } from '../../../workspace/merge/tables/moved-tables.ts';
+import {
+  asDrawn,
+  linesIn,
+  paired,
+  withMarks,
+  type KnownLine,
+} from '../../../workspace/editing/moved-lines.ts';
 import { marksOf } from '../../../workspace/text/line-marks.ts';
 
 /** The transaction deletes this range in order to move it. */
@@ -28,7 +34,10 @@ export function noteMoveSource(text: Text, transaction: Transaction): void {
   if (source === undefined) return;
   const from = pagePosition(transaction.startState, source.from);
   const range = { from, to: pagePosition(transaction.startState, source.to) };
-  cutLines.set(text, { lines: linesIn(text, range), marked: linesIn(text, withMarks(text, range))[0] });
+  cutLines.set(text, {
+    lines: asDrawn(text, linesIn(text, range)),
+    marked: linesIn(text, withMarks(text, range))[0],
+  });
 }
 
 /** Call it after the `changes` of a transaction with `moveTarget`. */
@@ -60,9 +69,7 @@ export function recordMoveTarget(edit: TextTransaction, changes: readonly TextCh
     ownsMarks && marksOf(lines[0]?.text ?? '').content !== lines[0]?.text ? widened : linesIn(text, inserted);
   // A cell makes one line of several.
   if (copies.length < lines.length) return;
-  recordMove(
-    edit,
-    // Table rows are left out. CRDT marks identify their cells, and workspace/merge/tables/tidy.ts repairs them.
-    lines.flatMap((line, n) => (copies[n] && !isRow(line.text) ? paired(line, copies[n]) : [])),
-  );
+  const moved = lines.flatMap((line, n) => (copies[n] ? paired(line, copies[n]) : []));
+  recordMove(edit, moved);
+  clearMovesOf(edit, labelMovedTables(edit, moved));
 }

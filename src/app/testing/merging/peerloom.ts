@@ -62,6 +62,19 @@ function editorOn(device: Device & { readonly session: ContentSession }): Editor
       await device.press('Mod-k');
       await device.submitLink(address, '');
     },
+    async moveBlocks(first, next, target) {
+      const startOf = (word: string | undefined): number =>
+        word === undefined ? page.text().length : lineAt(page.text(), indexOfWord(page.text(), word)).from;
+      await device.select(startOf(first), startOf(next));
+      await device.copy(true);
+      await device.select(startOf(target), startOf(target));
+      const isAtEnd = target === undefined;
+      if (isAtEnd || next === undefined) {
+        await device.type('\n\n');
+        if (!isAtEnd) await device.select(startOf(target) - 2, startOf(target) - 2);
+      }
+      await device.paste();
+    },
     rewrite(edit) {
       const changes = diffText(page.text(), edit(page.text().split('\n')).join('\n'));
       if (!writeWithStructure(page, changes))

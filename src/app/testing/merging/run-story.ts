@@ -43,6 +43,8 @@ export interface Editor {
   type(text: string): Done;
   link(address: string): Done;
   run(command: Command): Done;
+  /** Cuts the blocks from the one with the word `first` up to the one with `next`, and pastes them above the one with `target`. Undefined is the page's end. */
+  moveBlocks(first: string, next: string | undefined, target: string | undefined): Done;
   /** Replaces the page's Markdown, as a program does. An engine without Markdown lacks it, and gets the same edit by keys. */
   rewrite?(edit: (lines: string[]) => string[]): Done;
 }
@@ -94,7 +96,29 @@ function applies(
     deleteWord: wordsOf(line).length > 2,
     join: below?.kind === line.kind && below.depth === line.depth && wordsOf(below).length > 0,
   };
-  return (conditions[name] ?? true) && /Cell|Row|Column/.test(name) === (line.kind === 'cell');
+  if (name === 'moveSection') return true;
+  return (conditions[name] ?? true) && /Cell|Row|Column|Table/.test(name) === (line.kind === 'cell');
+}
+
+/**
+ * The lines `[from, to)` of the table or section around a line, and the line above which they go. A table goes above
+ * its section's heading. A section goes above the one before it, and the first one to the end.
+ */
+function blocksToMove(
+  page: Page,
+  at: number,
+  isTable: boolean,
+): { from: number; to: number; target: number } {
+  const headings = page.flatMap(({ kind }, n) => (kind === 'h2' ? n : []));
+  const heading = headings.findLast(n => n <= at) ?? -1;
+  if (!isTable)
+    return {
+      from: heading,
+      to: headings.find(n => n > at) ?? page.length,
+      target: headings.findLast(n => n < heading) ?? page.length,
+    };
+  const isCell = ({ kind }: PageLine): boolean => kind === 'cell';
+  return { from: page.findIndex(isCell), to: page.findLastIndex(isCell) + 1, target: heading };
 }
 
 async function perform(engine: Engine, person: number, step: Step, judge: Judge): Promise<void> {
@@ -145,6 +169,18 @@ async function perform(engine: Engine, person: number, step: Step, judge: Judge)
   };
 
   switch (name) {
+    case 'moveTable':
+    case 'moveSection': {
+      const { from, to, target } = blocksToMove(before, before.indexOf(drawn), name === 'moveTable');
+      const [first, next, above] = [from, to, target].map(n => before[n] && wordsOf(before[n])[0]);
+      const isNamed = [to, target].every(n => before[n] === undefined || wordsOf(before[n]).length > 0);
+      if (first === undefined || !isNamed || (from <= target && target <= to)) return;
+      for (const moved of before.slice(from, to).flatMap(wordsOf))
+        judge.words.get(moved)?.line.restorers.add(person);
+      await editor.moveBlocks(first, next, above);
+      judge.noteAction(person, before, editor.page(), false);
+      return;
+    }
     case 'cutAndPaste': {
       // It goes behind the first item of its list, or back where it was.
       const first = before

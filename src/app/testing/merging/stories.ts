@@ -62,6 +62,7 @@ function kindOf(line: string): Target['kind'] {
 }
 
 const blocks = minutes.split('\n\n');
+const firstSection = blocks.findIndex(block => block.startsWith('## '));
 const targets = blocks.flatMap((text, block) =>
   text
     .split('\n')
@@ -118,6 +119,8 @@ const actions = {
   addRow: [2, 'one', isRow],
   addColumn: [1, 'one', isRow],
   deleteRow: [1, 'none', isRow],
+  moveTable: [1, 'none', isRow],
+  moveSection: [2, 'none', ({ block }) => block >= firstSection],
 } as const satisfies Record<string, readonly [number, 'none' | 'one' | 'some', (target: Target) => boolean]>;
 
 type ActionName = keyof typeof actions;
@@ -210,14 +213,15 @@ function collision(seed: number, hasMove: boolean): Story {
         names.filter(name => actions[name][2](line)),
       ),
     }));
-    if (chosen.some(({ name }) => /moveUp|cutAndPaste/i.test(name)) !== hasMove) continue;
+    if (chosen.some(({ name }) => /move|cutAndPaste/i.test(name)) !== hasMove) continue;
     const apart = chosen.map(({ line, name }) => [author.step(name, line)]);
     if (random.below(2) === 0) apart.reverse();
     const undoer = random.below(12);
     // Only the title and the blocks around the two lines, which is quicker.
     const isNear = (block: number): boolean =>
       block === 0 || lines.some(line => Math.abs(line.block - block) <= 1);
-    const text = blocks.filter((_, block) => isNear(block)).join('\n\n');
+    const needsAll = chosen.some(({ name }) => name === 'moveSection' || name === 'moveTable');
+    const text = blocks.filter((_, block) => needsAll || isNear(block)).join('\n\n');
     return { text, apart, afterwards: apart.map((_, person) => (person === undoer ? [undo] : [])) };
   }
 }

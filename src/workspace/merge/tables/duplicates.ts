@@ -22,13 +22,13 @@ function consentsIn(text: Text): (copy: OpId) => boolean {
     firsts.some(({ start: { id } }) => id?.replicaId === replicaId && id.counter <= counter);
 }
 
-/** Call it after restoring text. */
-export function recordRestores(transaction: TextTransaction): void {
+/** Call it after restoring text. `tableOf`: the table that a table's restored cells now belong to. */
+export function recordRestores(transaction: TextTransaction, tableOf?: (table: string) => string): void {
   const { ops, text } = transaction;
   const first = ops.find(({ type }) => type === 'insert');
   if (first === undefined || !ops.some(({ type }) => type === 'restore')) return;
   if (!consentsIn(text)(first.id)) transaction.tag(first.id, consentTag);
-  labelRestored(transaction);
+  labelRestored(transaction, tableOf);
 }
 
 export function deleteDuplicates(transaction: TextTransaction): void {

@@ -4,7 +4,15 @@
  * or deleted (src/space/tables/labels.ts).
  */
 import type { Text } from '../../../crdt/text/text.ts';
-import { closingColumn, labelsOf, pipesOf, type Pipe } from '../../../space/tables/labels.ts';
+import {
+  closingColumn,
+  headRow,
+  labelsOf,
+  originOf,
+  pipesOf,
+  type Labels,
+  type Pipe,
+} from '../../../space/tables/labels.ts';
 import { lineAt, pipesIn } from '../../../space/tables/syntax.ts';
 
 export const isClosing = ({ column }: Pipe): boolean => column === closingColumn;
@@ -16,11 +24,11 @@ export class LabelledTables {
   /** By table: its pipes in text order, tombstones included. */
   readonly tables: ReadonlyMap<string, readonly Pipe[]>;
   readonly shownAt: ReadonlyMap<number, Pipe>;
-  readonly #loose: ReadonlySet<string>;
+  readonly #labels: Labels;
 
   constructor(text: Text) {
     this.markdown = text.toString();
-    this.#loose = labelsOf(text).loose;
+    this.#labels = labelsOf(text);
     const pipes = pipesOf(text).filter(({ at, isShown }) => !isShown || this.markdown[at] === '|');
     this.tables = Map.groupBy(pipes, ({ table }) => table);
     this.shownAt = new Map(pipes.filter(({ isShown }) => isShown).map(pipe => [pipe.at, pipe]));
@@ -28,6 +36,20 @@ export class LabelledTables {
 
   shown(table: string): Pipe[] {
     return (this.tables.get(table) ?? []).filter(({ isShown }) => isShown);
+  }
+
+  /** It was deleted or moved away as a whole. What others wrote into it meanwhile may be left. */
+  isDeleted(table: string): boolean {
+    return !this.shown(table).some(pipe => pipe.row === headRow && isClosing(pipe));
+  }
+
+  /** The table that stands for this one: itself, unless it has moved (TABLE10). */
+  homeOf(table: string): string {
+    if (!this.isDeleted(table)) return table;
+    const origin = originOf(this.#labels, table);
+    const isHome = (other: string): boolean =>
+      originOf(this.#labels, other) === origin && !this.isDeleted(other);
+    return [...this.tables.keys()].find(isHome) ?? table;
   }
 
   /** Where the pipe's cell ends: at the next shown pipe or line break. */
@@ -47,7 +69,7 @@ export class LabelledTables {
    * after a program, an older version or a person has edited the Markdown itself (TABLE6).
    */
   isTrusted(table: string): boolean {
-    if (this.#loose.has(table)) return false;
+    if (this.#labels.loose.has(table)) return false;
     let checked = -1;
     return (this.tables.get(table) ?? []).every(({ at, isShown, isGone }) => {
       if (!isShown) return isGone;

@@ -25,7 +25,7 @@ export const cellsMax = 4000;
 export const tableMargin = 2;
 
 /** Derived from a character, so that two devices which label one table at once write the same labels. */
-const nameOf = ({ replicaId, counter }: OpId): string =>
+export const nameOf = ({ replicaId, counter }: OpId): string =>
   replicaId.slice(0, 4) + replicaId.slice(-4) + counter.toString(36);
 
 /** Labels the tables that these ranges touch, by the present position of each cell. */
@@ -134,13 +134,14 @@ export function labelGone(transaction: TextTransaction, pipes: readonly Pipe[]):
 }
 
 /** Gives the copies of deleted pipes that this transaction has restored the labels of their originals. */
-export function labelRestored(transaction: TextTransaction): void {
+export function labelRestored(transaction: TextTransaction, tableOf = (table: string) => table): void {
   const { byId } = labelsOf(transaction.text);
   if (byId.size === 0) return;
   const writer = new LabelWriter(transaction);
   for (const restore of transaction.ops.filter(op => op.type === 'restore'))
     for (const [original, copy] of copiesIn(restore)) {
       const label = byId.get(opKey(original));
-      if (label !== undefined && !byId.has(opKey(copy))) writer.cell(copy, label);
+      if (label !== undefined && !byId.has(opKey(copy)))
+        writer.cell(copy, { ...label, table: tableOf(label.table) });
     }
 }

@@ -199,8 +199,17 @@ function applyFixes(
 /** Labels that contradict each other must not keep a device busy. */
 const roundsMax = 500;
 
+/**
+ * The tables whose remains are left alone for now. The undo or paste of a `deleted` one may be the next batch to
+ * arrive, and the repair of moved lines has yet to take others' text from a `moved` one to its copy.
+ */
+export type Spared = 'deleted' | 'moved' | 'none';
+
+const isSpared = (reading: LabelledTables, table: string, spared: Spared): boolean =>
+  spared === 'deleted' ? reading.isDeleted(table) : spared === 'moved' && reading.homeOf(table) !== table;
+
 /** The caller must put what this returns into Review. */
-export function tidyText(transaction: TextTransaction): Displaced[] {
+export function tidyText(transaction: TextTransaction, spared: Spared = 'none'): Displaced[] {
   const { text } = transaction;
   const displaced: Displaced[] = [];
   transaction.untracked(() => {
@@ -209,7 +218,7 @@ export function tidyText(transaction: TextTransaction): Displaced[] {
       const reading = new LabelledTables(text);
       let fixes: Fix[] = [];
       for (const table of reading.tables.keys())
-        if (fixes.length === 0) fixes = fixesFor(reading, table, text);
+        if (fixes.length === 0 && !isSpared(reading, table, spared)) fixes = fixesFor(reading, table, text);
       if (fixes.length === 0) return;
       displaced.push(...applyFixes(transaction, reading, fixes));
     }

@@ -6,17 +6,18 @@ import type { DocumentId } from '../../../base/ids.ts';
 import { labelsOf, type Labels } from '../../../space/tables/labels.ts';
 import type { MergeSession } from '../session.ts';
 import { reviewDisplaced } from './displaced-text.ts';
-import { tidyText, type Displaced } from './tidy.ts';
+import { tidyText, type Displaced, type Spared } from './tidy.ts';
 
 export function tidyPage(
   session: Pick<MergeSession, 'catalogue' | 'pageOf'> & Partial<Pick<MergeSession, 'replica'>>,
   documentId: DocumentId,
+  spared: Spared = 'deleted',
 ): void {
   const page = session.pageOf(documentId);
   if (page.crdt().extras === undefined) return;
   let displaced: readonly Displaced[] = [];
   page.transact(transaction => {
-    displaced = tidyText(transaction);
+    displaced = tidyText(transaction, spared);
   });
   reviewDisplaced(session, documentId, displaced, replicaId => session.replica?.deviceOf(replicaId));
 }

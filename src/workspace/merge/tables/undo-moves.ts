@@ -96,9 +96,11 @@ export function recordMoveBack(transaction: TextTransaction, { lines }: UndoStep
     const chars = pairs
       .flatMap(({ source, copy }) => (source ? { source: copy, copy: restoredAs(text, source) } : []))
       .filter(({ copy }) => copy.replicaId === author && isShown(text, copy));
-    const [first, last] = [chars[0], chars.at(-1)].map(
-      char => char && positionOfCharacter(text, char.copy)?.at,
-    );
+    // The cells of a row may come back in another order.
+    const positions = chars
+      .flatMap(({ copy }) => positionOfCharacter(text, copy)?.at ?? [])
+      .sort((a, b) => a - b);
+    const [first, last] = [positions[0], positions.at(-1)];
     return first === undefined || last === undefined
       ? []
       : [{ from: to, to: extentOf(text, first, last + 1), chars }];

@@ -82,9 +82,9 @@ function wouldSplice(text: Text, piece: KnownText): boolean {
 
 /**
  * What to revert of `edit`. Undefined if others have since replaced its value, or filled the cells that it
- * added.
+ * added. `isMove`: it moves lines back, and others' text follows them.
  */
-function adjusted(transaction: TextTransaction, edit: TextEdit): TextEdit | undefined {
+function adjusted(transaction: TextTransaction, edit: TextEdit, isMove = false): TextEdit | undefined {
   const { text } = transaction;
   const positions = shownPositions(text, edit.inserted);
   if (
@@ -104,7 +104,7 @@ function adjusted(transaction: TextTransaction, edit: TextEdit): TextEdit | unde
   for (const table of reading.tables.keys()) {
     const shown = reading.shown(table);
     const removed = removedPipes(reading, table, mask);
-    if (!holdsOtherText(reading, shown, removed, mask)) labelGone(transaction, removed);
+    if (isMove || !holdsOtherText(reading, shown, removed, mask)) labelGone(transaction, removed);
     else {
       spareStructure(reading, shown, mask);
       inserted = spansIn(mask).flatMap(({ from, to }) => knownText(text.tree, from, to).map(rangeOf));
@@ -121,7 +121,7 @@ export function revertEdit(transaction: TextTransaction, which: 'undo' | 'redo')
   let step: UndoStep | undefined;
   transaction.revert(which, edit => {
     step = undoStepOf(transaction.text, edit);
-    return step.edit && adjusted(transaction, step.edit);
+    return step.edit && adjusted(transaction, step.edit, step.lines.length > 0);
   });
   if (step !== undefined) recordMoveBack(transaction, step);
   recordRestores(transaction);

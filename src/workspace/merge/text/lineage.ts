@@ -11,6 +11,7 @@ import { compareMoves, decodeMove, movedUnitsMax, type Move } from '../../../spa
 import { positionOfCharacter } from '../../../space/tables/labels.ts';
 import { after, charsOf, isIn, type Char, type Edit } from './weave.ts';
 import { copiesIn, idsOf } from '../characters.ts';
+import { runsOf } from '../markup/roles.ts';
 
 /** One member of a family. Its `text` is not read. */
 export interface Instance extends Char {
@@ -86,13 +87,14 @@ export class Lineage {
   /** Equal for a character and all its copies. */
   readonly familyOf = ({ id }: Char): unknown => this.#instances.get(opKey(id))?.family ?? id;
 
-  /** The copies of each passage that `edit` has restored. Cells are left out: their labels identify them. */
-  restoredBy({ ops }: Edit): Instance[][] {
-    return ops
-      .filter(op => op.type === 'insert')
-      .filter(({ text }) => text.length <= movedUnitsMax && !text.startsWith('|'))
-      .map(({ id, text }) => idsOf({ target: id, length: text.length }).map(one => this.of(one)))
-      .map(chars => chars.filter(({ source }) => source));
+  /** The copies of each passage that `edit` has restored, in pieces: the cells of a table come back one by one. */
+  restoredBy({ ops }: Edit): Instance[][][] {
+    const inserts = ops.filter(op => op.type === 'insert').filter(({ text }) => text.length <= movedUnitsMax);
+    return runsOf(inserts, (a, b) => a.text.startsWith('|') || b.text.startsWith('|')).map(pieces =>
+      pieces
+        .map(({ id, text }) => idsOf({ target: id, length: text.length }).map(one => this.of(one)))
+        .map(chars => chars.filter(({ source }) => source)),
+    );
   }
 
   #addRestore(op: RestoreOp, edit: Edit): void {
@@ -124,11 +126,17 @@ function link(source: Instance, copy: Instance, edit: Edit, rank: number): void 
 export const isMovedBy = ({ copiedBy }: Instance, { replicaId }: Edit): boolean =>
   copiedBy.some(edit => edit.replicaId === replicaId);
 
+/** Undoing a paste deletes the copy, and undoing its cut then restores the original. */
+const isBroughtBack = ({ copiedBy }: Instance, deletion: Edit): boolean =>
+  copiedBy.some(
+    edit => edit.replicaId === deletion.replicaId && edit.order > deletion.order && !edit.isAutomatic,
+  );
+
 /** Whether a person meant the character to go. Otherwise it was moved, or was one of two copies, or a repair took it. */
 export const isMeant = (instance: Instance, deletion: Edit): boolean =>
   !deletion.isAutomatic &&
   !isMovedBy(instance, deletion) &&
-  !instance.family.some(other => isIn(after(deletion), other));
+  !instance.family.some(other => isIn(after(deletion), other) || isBroughtBack(other, deletion));
 
 export const meantDeletionsOf = ({ family }: Instance): Edit[] =>
   family.flatMap(member => member.deletedBy.filter(edit => isMeant(member, edit)));

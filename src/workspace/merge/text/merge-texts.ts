@@ -34,6 +34,7 @@ import { withoutMoves } from './unmoved-edits.ts';
 import { positionsOf, writeMoves } from './write-moves.ts';
 import { linkedToTyping, writeRepair } from '../write-repair.ts';
 import { deleteRepeatedMarks, repairLists } from './lists.ts';
+import { lineAt } from '../../../space/tables/syntax.ts';
 
 /**
  * A device's first check covers all batches in memory. Others have checked the older merges, so it stops at
@@ -180,7 +181,11 @@ export function mergeTexts(
   let outcome: 'done' | 'deferred' = 'done';
   for (const { id, weaves = [], moves } of damaged) {
     // A moved line waits while someone types at its old or its new position (MERGE5), and its other repairs with it.
-    const mustWait = linkedToTyping(moves.map(positionsOf), replica.text(id).toString(), typedLinesOf(id));
+    const markdown = replica.text(id).toString();
+    const linked = moves.map(positionsOf);
+    // A new column has a cell in every row, so rows wait for each other.
+    const rows = linked.filter(positions => positions.some(at => isRow(lineAt(markdown, at).text))).flat();
+    const mustWait = linkedToTyping([...linked, rows], markdown, typedLinesOf(id));
     const due = moves.filter(one => !positionsOf(one).some(mustWait));
     // The weaves do not have what this writes, so the other repairs wait for the next check.
     if (due.length > 0) writeMoves(session.pageOf(id), due);

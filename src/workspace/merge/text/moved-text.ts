@@ -20,7 +20,7 @@ export interface Carry {
   /** The visible characters to move, in text order. They go to this `side` of `anchor`. */
   readonly chars: readonly Instance[];
   readonly anchor: Instance;
-  readonly side: 'line-start' | 'before' | 'behind' | 'line-end';
+  readonly side: 'line-start' | 'before' | 'behind' | 'line-end' | 'line-below';
   /** The break that ended the moved line. It still does if someone has deleted it with a neighbour. */
   readonly end?: OpId | null;
 }
@@ -126,6 +126,7 @@ class Follower {
     own: ReadonlySet<Instance>,
     stranded: ReadonlySet<Instance>,
     to: Extent,
+    isFirst: boolean,
   ): Carry[] {
     const indexes = new Map(chars.map((char, n) => [char, n]));
     // Someone who has deleted the line and brought it back writes among their own copies.
@@ -148,18 +149,19 @@ class Follower {
         const side = behind === seen.at(-1) && endsLine(to) ? 'line-end' : 'behind';
         return [{ chars: run, anchor: currentOf(anchor), side, end: to.end.id }];
       }
-      // New lines above it stay where they were written.
+      // New lines above the moved passage stay where they were written.
       const side = startsLine(to) ? 'line-start' : 'before';
-      return [{ chars: this.#withoutWholeLines(run), anchor: currentOf(anchor), side }];
+      return [{ chars: isFirst ? this.#withoutWholeLines(run) : run, anchor: currentOf(anchor), side }];
     });
   }
 
   /** The repair for the position that the line came from. Undefined if nobody else edited there. */
   source(
-    { from, to, chars: pairs }: MovedLine,
-    { edit }: LoggedMove,
+    line: MovedLine,
+    { edit, lines }: LoggedMove,
     isFollowed: (char: Instance) => boolean,
   ): Followed | undefined {
+    const { from, to, chars: pairs } = line;
     const own = new Set(
       pairs
         .flatMap(({ source }) => (source ? this.#lineage.of(source) : []))
@@ -179,7 +181,7 @@ class Follower {
     const isOldBreak = ({ family }: Instance): boolean => oldBreaks.some(one => one.family === family);
     const surplus = new Set(chars.filter(char => !isOldBreak(char)).flatMap(surplusOf));
     const stranded = new Set(written.filter(char => !surplus.has(char) && !isOldBreak(char)));
-    const carries = this.#carriesOf(chars, own, stranded, to);
+    const carries = this.#carriesOf(chars, own, stranded, to, line === lines[0]);
     // An undo has brought the line's break back, with a copy of the line that now goes.
     if (written.some(char => surplus.has(char)))
       for (const char of written.filter(isOldBreak)) surplus.add(char);
@@ -190,8 +192,28 @@ class Follower {
     return { surplus: [...surplus], carries, emptied, chars };
   }
 
+  /** The repair for what others wrote into the empty lines between two lines that have moved together. */
+  gap(above: MovedLine, below: MovedLine | undefined, { edit }: LoggedMove): Followed | undefined {
+    const [start, end] = [above.from.end.id, below?.from.start.id];
+    const last = above.chars.findLast(({ source }) => source)?.copy;
+    if (!below || !start || !end || !last || !endsLine(above.from) || !startsLine(below.from))
+      return undefined;
+    const cut = deletionBy(this.#lineage.of(start), edit);
+    const anchor = currentOf(this.#lineage.of(last));
+    if (!cut || !anchor.isShown || this.#lineage.of(start).isShown) return undefined;
+    const chars = this.#charsIn({ start: { id: start, assoc: -1 }, end: { id: end, assoc: 1 } }).filter(
+      char => char.isShown && areConcurrent(char.insertedBy, cut) && !this.#claimed.has(char),
+    );
+    const isText = chars.some(char => !isBreak(this.#text, char));
+    const areNeighbours =
+      deletionBy(this.#lineage.of(end), edit) === cut && above.to.end.id !== below.to.start.id;
+    if (!isText || !areNeighbours) return undefined;
+    for (const char of chars) this.#claimed.add(char);
+    return { surplus: [], carries: [{ chars, anchor, side: 'line-below' }], emptied: [], chars };
+  }
+
   /** The repair for a copy that has lost to a later move of the same line. */
-  loser({ to, chars: pairs }: MovedLine): Followed | undefined {
+  loser({ to, chars: pairs }: MovedLine, isFirst: boolean): Followed | undefined {
     const copies = pairs.map(({ copy }) => this.#lineage.of(copy));
     const own = new Set(
       copies.filter(char => char.copiedBy.length === 0 && currentOf(char).rank > char.rank),
@@ -205,15 +227,16 @@ class Follower {
     const added = new Set(copies.filter(({ source }) => !source));
     const surplus = new Set([...chars.flatMap(surplusOf), ...shownOf([...added])]);
     const stranded = new Set(shownOf(chars).filter(char => !own.has(char) && !surplus.has(char)));
-    const carries = this.#carriesOf(chars, own, stranded, to);
+    const carries = this.#carriesOf(chars, own, stranded, to, isFirst);
     return { surplus: [...surplus], carries, emptied: shownOf([...own]), chars };
   }
 
   /**
    * The repair for characters that `edit` has replaced by copies: the originals of a restore, or its copies if
    * they have lost to another restore. What others did among them meanwhile is done in the copies that show.
+   * `passage`: all that came back with them, which for a cell is its row or table.
    */
-  replaced(own: ReadonlySet<Instance>, edit: Edit): Followed | undefined {
+  replaced(own: ReadonlySet<Instance>, edit: Edit, passage: readonly Instance[]): Followed | undefined {
     const [first] = own;
     const last = [...own].at(-1);
     if (!first || !last || shownOf([...own]).length > 0) return undefined;
@@ -241,7 +264,9 @@ class Follower {
     // Who deleted all of it made the same deletion that is being taken back.
     const isCorrection = (deletion: Edit): boolean =>
       isUnseen(deletion) &&
-      [first, last].some(end => end.deletedBy.every(one => one.replicaId !== deletion.replicaId));
+      [passage[0] ?? first, passage.at(-1) ?? last].some(end =>
+        end.deletedBy.every(one => one.replicaId !== deletion.replicaId),
+      );
     const surplus = [...own]
       .filter(char =>
         char.deletedBy.some(
@@ -291,10 +316,14 @@ export function followMoves(text: Text, edits: readonly Edit[]): Followed[] {
   };
   for (const move of moves)
     for (const line of move.lines) add(follower.source(line, move, ({ family }) => families.has(family)));
-  for (const line of moves.flatMap(({ lines }) => lines)) add(follower.loser(line));
+  for (const { lines } of moves) for (const line of lines) add(follower.loser(line, line === lines[0]));
+  for (const move of moves)
+    for (const [n, line] of move.lines.entries()) add(follower.gap(line, move.lines[n + 1], move));
   for (const edit of restores)
-    for (const copies of lineage.restoredBy(edit))
-      for (const own of [copies.flatMap(({ source }) => source ?? []), copies])
-        add(follower.replaced(new Set(own), edit));
+    for (const pieces of lineage.restoredBy(edit))
+      for (const sides of [pieces.map(copies => copies.flatMap(({ source }) => source ?? [])), pieces]) {
+        const passage = sides.flat();
+        for (const own of sides) add(follower.replaced(new Set(own), edit, passage));
+      }
   return found;
 }

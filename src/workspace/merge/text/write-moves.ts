@@ -11,12 +11,14 @@
  */
 import { idAt } from '../../../crdt/text/id-range.ts';
 import type { TextTransaction } from '../../../crdt/undo/text-transaction.ts';
-import { positionOfCharacter } from '../../../space/tables/labels.ts';
+import { pipesOf, positionOfCharacter } from '../../../space/tables/labels.ts';
 import { lineAt } from '../../../space/tables/syntax.ts';
 import type { MergePage } from '../session.ts';
 import { recordRestores } from '../tables/duplicates.ts';
 import type { Carry, Followed } from './moved-text.ts';
-import { deleteCharacters, restoredAs } from '../characters.ts';
+import { deleteCharacters, isShown, restoredAs } from '../characters.ts';
+import { LabelledTables } from '../tables/labelled-tables.ts';
+import { labelGone } from '../tables/labelling.ts';
 
 /** A position in each line that this repair will edit. */
 export const positionsOf = ({ surplus, carries }: Followed): number[] => [
@@ -32,6 +34,7 @@ function targetOf({ text }: TextTransaction, { anchor, side, end }: Carry): numb
   const line = lineAt(text.toString(), at);
   const endAt = (end && positionOfCharacter(text, end)?.at) ?? line.to;
   if (side === 'line-start') return line.from;
+  if (side === 'line-below') return Math.min(line.to + 1, text.length);
   return at < endAt && endAt < line.to ? endAt : line.to;
 }
 
@@ -72,11 +75,17 @@ export function writeMoves(page: MergePage, followed: readonly Followed[]): void
   const surplus = followed.flatMap(one => one.surplus);
   page.transact(edit =>
     edit.untracked(() => {
+      const pipes = pipesOf(edit.text).filter(pipe => pipe.isShown);
       // From the end, so that what goes to one position keeps its order.
       for (const one of followed.flatMap(({ carries }) => carries).reverse()) carry(edit, one);
       deleteCharacters(edit, surplus);
       deleteEmptyLines(edit, followed);
-      recordRestores(edit);
+      labelGone(
+        edit,
+        pipes.filter(({ id }) => !isShown(edit.text, id)),
+      );
+      const tables = new LabelledTables(edit.text);
+      recordRestores(edit, table => tables.homeOf(table));
     }),
   );
 }

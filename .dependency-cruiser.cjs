@@ -178,7 +178,7 @@ const finerRules = [
   rule(
     'markdown',
     'Only what draws, edits or repairs Markdown parses it. Other tools use workspace/text/shown-text.ts.',
-    { pathNot: paths('workspace/(text|merge/(text|markup)) app/(editor|merge/formatted|page/page-elements|import/references|history/past-view|news/unseen/passage-marks)') },
+    { pathNot: paths('workspace/(text|merge/(text|markup)) app/(editor|merge/formatted|page/page-elements|import/references|history/past-view)') },
     { path: [npm('(@lezer|@codemirror/language)'), ...paths('workspace/text/syntax app/editor/(markup|markdown)')] },
   ),
 ];

@@ -59,7 +59,7 @@ export const load = {
 
   // On first use.
   timeline: loadTimeline,
-  unseenMarks: () => import('./news/unseen/page-marks.ts'),
+  unseenMarks: () => import('./editor/changes/page-marks.ts'),
   /** In a space that has files, or gets one. */
   attachments: () => import('./attachments/attachments.ts'),
   author: () => Promise.all([import('./history/ws-author.ts'), loadTimeline()]),

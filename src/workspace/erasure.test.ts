@@ -10,6 +10,7 @@ import { keyOf } from '../base/values.ts';
 import { knownKinds } from '../base/document-kinds.ts';
 import { openWorkspace } from './index.ts';
 import type { cardFields } from './model/fields.ts';
+import { HeadingLinks } from './model/heading-links.ts';
 import { readReview } from './model/review.ts';
 import { eraseAndSync, hasSecret, options, secret } from '../space/erasure/spaces.testing.ts';
 
@@ -258,5 +259,36 @@ test(
     ana.page.set('120');
     await eraseAndSync(network, ana, bo);
     expect(ana.runtime.replica.document(catalogue).map('review').keys()).toEqual(Object.keys(kept));
+  },
+);
+
+test(
+  'links lead to the headings that a program has reworded, repeated and moved, also after an erasure',
+  { ...soon, tags: 'rest' },
+  async () => {
+    const [anas, bos] = [await network.open('Ana', options), await network.open('Bo', options)];
+    const page = (await openWorkspace(anas)).create('page', 'Minutes');
+    const [march, april, fees] = ['## Votes\n\nForty.', '## Votes\n\nFifty.', '## Fees\n\nDue.'];
+    for (const sections of [
+      [march, fees, `## ${secret}`],
+      [march, fees],
+      [april, march, fees],
+      [april, march, fees.replace('Fees', 'Dues')],
+      [fees.replace('Fees', 'Dues'), april, march],
+    ])
+      page.text.set(['# Minutes', ...sections, 'End'].join('\n\n'));
+    await network.sync(anas, bos);
+    await eraseAndSync(network, anas, bos);
+    const { documents } = bos.runtime;
+    const session = {
+      pageOf: (id: DocumentId) => documents.textOf(id),
+      valuesOf: (id: DocumentId) => documents.valuesOf(id),
+    };
+    const links = new HeadingLinks(session, page.id as DocumentId);
+    const below = (part: string): string => page.text.toString().slice(links.headingOf(part)?.to).trim();
+    expect([below('votes'), below('fees')]).toEqual([
+      expect.stringMatching(/^Forty/),
+      expect.stringMatching(/^Due/),
+    ]);
   },
 );

@@ -12,7 +12,7 @@ import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import type { TextAnchor } from '../session/document-session.ts';
-import { anchorFrom, anchorValue } from '../session/stored-anchor.ts';
+import { anchorFrom, anchorValue } from '../../workspace/model/stored-anchor.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { cleanTitle, keyOf, textValue } from '../../base/values.ts';
 

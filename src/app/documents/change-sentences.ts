@@ -3,16 +3,15 @@ import type { DocumentId } from '../../base/ids.ts';
 import { shorten } from '../../base/shorten.ts';
 import { cleanTitle } from '../../base/values.ts';
 import type { OpId } from '../../crdt/context.ts';
-import { wordsOf, type Passage } from '../../crdt/text/passages.ts';
 import { sheetTree } from '../../services/bookings/booking-sheet.ts';
 import { listOf } from '../../ui/format.ts';
 import { nameOf } from '../../ui/names.ts';
 import { dayText } from '../../ui/wall-dates.ts';
-import { boardTree } from '../../workspace/model/board.ts';
+import { boardTree, cardReader } from '../../workspace/model/board.ts';
 import { isDay } from '../../workspace/model/card-values.ts';
 import { nodeOf } from '../../workspace/model/edits.ts';
 import { pollTree } from '../../workspace/model/poll.ts';
-import { shownExcerpt } from '../../workspace/text/shown-text.ts';
+import type { PageChange } from '../../workspace/changes/pages/page-changes.ts';
 import { recordedTitle } from './dates/local-dates.ts';
 import type { ContentSession } from '../session/space-session.ts';
 import { authorsOf, type Authored, type Fact } from '../../workspace/changes/read-changes.ts';
@@ -26,19 +25,26 @@ export const namesOf = (session: ContentSession, changes: readonly Authored[]): 
 export const latestMsOf = (changes: readonly Authored[]): number =>
   changes.reduce((latest, { wallMs }) => Math.max(latest, wallMs), 0);
 
-/** On one line and without Markdown, unless it is nothing else. */
-export function quoted(markdown: string): string {
-  const text = markdown.slice(0, 20 * quotedMax);
-  const shown = /[*_~`#[|>-]/.test(text) && text.trim().length > 3 ? shownExcerpt(text).trim() || text : text;
-  return shorten(text.trim() === '' && text.includes('\n') ? '¶' : shown.replace(/\s+/g, ' '), quotedMax);
+/** Shown text on one line. Its spaces at either end stay. */
+export function quoted(shown: string): string {
+  const text = shown.slice(0, 20 * quotedMax);
+  if (text.trim() === '' && text.includes('\n')) return '¶';
+  const cells = text.includes('\t') ? text.split(/[\t\n]/).filter(cell => cell.trim() !== '') : [text];
+  return shorten(cells.join(' · ').replace(/\s+/g, ' '), quotedMax);
 }
 
-export function passageSentence(session: ContentSession, passage: Passage<Authored>): string {
-  const { removed, added } = wordsOf(passage);
-  const names = namesOf(session, passage.causes);
-  if (added.length === 0) return strings.deleted(names, quoted(removed));
-  if (removed.length === 0) return strings.wrote(names, quoted(added));
-  return strings.replaced(names, quoted(removed), quoted(added));
+export function changeSentence(
+  session: ContentSession,
+  { kind, causes, ...change }: PageChange<Authored>,
+): string {
+  const [removed = '', added = ''] = [change.removed, change.added].map(
+    text => quoted(text).trim() || quoted(text),
+  );
+  const names = namesOf(session, causes);
+  if (kind === 'deleted') return strings.deleted(names, removed);
+  if (kind === 'wrote') return strings.wrote(names, added);
+  if (kind === 'replaced') return strings.replaced(names, removed, added);
+  return strings.did(kind, names, (added || removed).trim() || '…');
 }
 
 export function factSentence(session: ContentSession, documentId: DocumentId, fact: Fact): string {
@@ -57,9 +63,25 @@ export function factSentence(session: ContentSession, documentId: DocumentId, fa
   const title = titleOf(nodeOf(key));
   if (detail.type === 'moved' && typeof detail.to === 'object')
     return strings.movedTo(title, titleOf(detail.to));
+  const node = nodeOf(key);
+  const isOnBoard = node !== undefined && document.root.has(boardTree) && tree.spotOf(node) !== undefined;
+  if (detail.type === 'people' && isOnBoard) {
+    const { people } = cardReader(document)(node);
+    return people.length === 0
+      ? strings.unassigned(title)
+      : strings.assigned(title, listOf(people.map(({ name }) => nameOf(name))));
+  }
   if (detail.type !== 'set') return strings.ofItem(detail.type, title);
   const { field, value } = detail;
   if (field === 'due' && isDay(value)) return strings.due(title, dayText(value));
+  const former = recordedTitle(cleanTitle(fact.formerTitle));
+  if (field === 'title' && isOnBoard) {
+    const what = tree.spotOf(node)?.parent === 'root' ? 'column' : 'card';
+    const now = recordedTitle(cleanTitle(value));
+    return fact.formerTitle === undefined
+      ? strings.renamedOnBoard(what, now)
+      : strings.renamedFrom(what, former, now);
+  }
   if (field === 'title') return strings.ofItem(field, recordedTitle(cleanTitle(value)));
   return strings.ofItem(value === true ? field : 'other', title);
 }

@@ -24,6 +24,8 @@ import { Note, noteLengthMax } from '../../workspace/model/notes.ts';
 import { addAll, pause, type Progress } from './in-pieces.ts';
 import type { ListItem } from './list.ts';
 import { firstColumns } from './board/column-strings.ts';
+import { recordAlias } from '../../workspace/model/card-moves.ts';
+import { nodeOf } from '../../workspace/model/edits.ts';
 
 const answerableWriter = () => import('./answerable-writer.ts');
 
@@ -110,13 +112,19 @@ export async function writeContent(
         let column: OpId | undefined;
         values.transact(document => (column = addColumn(document, title)));
         const long: [Note, string][] = [];
+        const aliases: [alias: OpId, card: OpId][] = [];
         await addAll(values, cards, (document, card) => {
           if (column === undefined) return;
           const text = wholeNoteOf(card);
           const isLong = text.length > noteLengthMax;
           const id = addIncomingCard(document, column, card, isLong ? '' : text);
+          const alias = nodeOf(card.key);
+          if (alias !== undefined && id !== undefined) aliases.push([alias, id]);
           if (isLong && id !== undefined) long.push([new Note(session, documentId, boardTree, id), text]);
         });
+        await addAll(session.catalogue, aliases, (catalogue, [alias, id]) =>
+          recordAlias(catalogue, documentId, alias, id),
+        );
         for (const [note, text] of long) {
           await writePage(session, note.id, text);
           note.settle();

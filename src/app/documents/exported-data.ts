@@ -249,6 +249,7 @@ function boardIn(values: Values): ExportedDocument['content'] {
       cards: listOf(column.cards)
         .map(valuesOf)
         .map((card): IncomingCard => ({
+          ...(typeof card.key === 'string' && { key: card.key }),
           title: textOf(card.title),
           note: textOf(card.note),
           tags: textsOf(card.tags),

@@ -117,6 +117,8 @@ export type Content =
   | SheetContent;
 
 export interface IncomingCard extends CardValues {
+  /** What links name it by: its key in an export, and then the alias that its import gives it. */
+  readonly key?: string | undefined;
   readonly title: string;
   readonly note: string;
   /** Only if the note has pictures or files, which get their addresses once they are stored. */

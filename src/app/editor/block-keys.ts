@@ -81,6 +81,18 @@ function breakLine(view: EditorView, insert: string): boolean {
   return true;
 }
 
+/** What each line of the fenced code at this position needs, to stay in its item or quote. */
+export function codeMargin(state: EditorState, at: number): string {
+  const block = around(state, at, 'FencedCode');
+  if (block === undefined || block.parent?.name === 'Document') return '';
+  return state.sliceDoc(state.doc.lineAt(block.from).from, block.from).replace(/[^>\t]/g, ' ');
+}
+
+export const breakInCode: Command = view => {
+  const margin = view.state.readOnly ? '' : codeMargin(view.state, view.state.selection.main.from);
+  return margin !== '' && breakLine(view, `\n${margin}`);
+};
+
 export const enter: Command = view => {
   const caret = caretIn(view, true);
   const { state } = view;
@@ -122,7 +134,8 @@ export const lineBreak: Command = view => {
   const caret = caretIn(view, true);
   if (caret === undefined || caret.at < textStartOf(view.state, caret.line)) return false;
   const inner = listItemAt(view.state.doc, caret.line)?.inner ?? 0;
-  const lead = marksOf(caret.line.text).quotes + ' '.repeat(inner);
+  // An empty line belongs to no item yet, but has its margin.
+  const lead = isEmpty(caret.line) ? caret.line.text : marksOf(caret.line.text).quotes + ' '.repeat(inner);
   return lead !== '' && breakLine(view, `\n${lead}`);
 };
 

@@ -39,7 +39,8 @@ class Head extends WidgetType {
     Object.assign(button, { role: 'button', ariaLabel: linkStrings.copy, tabIndex: -1 });
     button.addEventListener('mousedown', event => event.preventDefault());
     button.addEventListener('click', () => {
-      const block = nodeAround(view.state, view.posAtDOM(head), /^FencedCode$/);
+      // In a list or a quote the fence begins after the start of its line.
+      const block = nodeAround(view.state, view.state.doc.lineAt(view.posAtDOM(head)).to, /^FencedCode$/);
       if (block !== undefined) copyText(view.dom, codeOf(block, view.state.doc.toString()));
     });
     return head;

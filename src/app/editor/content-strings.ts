@@ -4,6 +4,11 @@ import { t } from '../../ui/messages.ts';
 export const contentStrings = {
   page: t('editor.page', 'Page'),
   placeholder: t('editor.placeholder', 'Start writing…'),
+  onlyTextInCell: t(
+    'editor.onlyTextInCell',
+    'A cell holds only text. Paste pictures and files above or below the table.',
+  ),
+  tableDeleted: t('editor.tableDeleted', 'The table was deleted.'),
   leave: t('editor.leave', 'Press Escape, then Tab, to leave the text.'),
   bothSides: t('editor.bothSides', 'Written on both sides'),
   linkedFrom: t('editor.linkedFrom', 'Linked from'),

@@ -30,7 +30,7 @@ export const editorCard = (session: LinkSession | undefined, documentId?: Docume
         const line = element.closest('.cm-line[role=heading]:not(:first-child)');
         if (line === null || session === undefined || documentId === undefined) return undefined;
         const at = pagePosition(view.state, view.state.doc.lineAt(view.posAtDOM(line)).to);
-        const part = headingsIn(session, documentId).find(({ from, to }) => from <= at && at <= to + 1)?.slug;
+        const part = headingsIn(session, documentId).find(({ from, to }) => from <= at && at <= to + 1)?.part;
         const href = part && view.state.facet(hrefOfTargets)?.({ documentId, part });
         return href ? { element: line, href, isHeading: true } : undefined;
       };

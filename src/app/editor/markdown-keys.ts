@@ -7,7 +7,7 @@ import { syntaxTree } from '@codemirror/language';
 import { EditorSelection, type EditorState, type Extension } from '@codemirror/state';
 import { EditorView, keymap, type Command } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { backspace, enter, lineBreak } from './block-keys.ts';
+import { backspace, breakInCode, enter, lineBreak } from './block-keys.ts';
 import { textStartOf } from './block-marks.ts';
 import { emphasize } from './emphasis.ts';
 import { linkKeys } from './links.ts';
@@ -130,6 +130,7 @@ const keys = keymap.of([
   ...linkKeys,
   { key: 'Mod-Enter', run: collapse },
   { key: 'Enter', run: enter, shift: lineBreak },
+  { key: 'Enter', run: breakInCode, shift: breakInCode },
   // A page has no code indentation to carry over to the next line.
   { key: 'Enter', run: insertNewline },
   { key: 'Tab', run: tab(true), shift: tab(false) },

@@ -1,8 +1,8 @@
 /** The menus of a table's rows and columns. Alt+F10 and a right click open both as one. */
-import type { EditorState, Extension } from '@codemirror/state';
-import { ViewPlugin, keymap, type Command } from '@codemirror/view';
+import { StateEffect, StateField, Transaction, type EditorState, type Extension } from '@codemirror/state';
+import { EditorView, ViewPlugin, keymap, showPanel, type Command } from '@codemirror/view';
 import { toggleMenu, type Choice } from './caret-menu.ts';
-import { cellKeys, editTable } from './preview/cell-editor.ts';
+import { cellKeys, editTable, focusCaret, revert } from './preview/cell-editor.ts';
 import { caretCell } from './preview/tables.ts';
 import { runsRightToLeft } from './right-to-left.ts';
 import {
@@ -16,6 +16,7 @@ import {
   type TableEdit,
 } from './table-edits.ts';
 import { labels, type ActionId } from './strings.ts';
+import { contentStrings } from './content-strings.ts';
 
 type Edits = (isMirrored: boolean) => Readonly<Partial<Record<ActionId, TableEdit>>>;
 
@@ -34,6 +35,42 @@ const columnEdits: Edits = isMirrored => ({
   deleteColumn,
 });
 
+/** A phone has no key for undo, and a whole table is easily deleted by a slip in the menu. */
+function deleteWithUndo(view: EditorView): void {
+  editTable(view, deleteTable);
+  const notice = Object.assign(document.createElement('div'), {
+    className: 'cm-undo-notice',
+    role: 'status',
+  });
+  const button = Object.assign(document.createElement('button'), {
+    type: 'button',
+    textContent: labels.undo,
+  });
+  button.addEventListener('click', () => {
+    revert(view, 'historyUndo');
+    focusCaret(view);
+  });
+  notice.append(contentStrings.tableDeleted, button);
+  view.dispatch({ effects: setNotice.of(notice) });
+  setTimeout(() => notice.isConnected && view.dispatch({ effects: setNotice.of(undefined) }), noticeMs);
+}
+
+const setNotice = StateEffect.define<HTMLElement | undefined>();
+const noticeMs = 20_000;
+
+/** It stays at most until the person's next edit, after which undo would revert that one. */
+const undoNotice = StateField.define<HTMLElement | undefined>({
+  create: () => undefined,
+  update(notice, transaction) {
+    const isEdited =
+      transaction.isUserEvent('input') ||
+      (transaction.docChanged && transaction.annotation(Transaction.remote) !== true);
+    for (const effect of transaction.effects) if (effect.is(setNotice)) return effect.value;
+    return isEdited ? undefined : notice;
+  },
+  provide: field => showPanel.from(field, dom => (dom ? () => ({ dom }) : null)),
+});
+
 const menuOf = (name: string, edits: Edits) => ({
   name,
   choices(state: EditorState, typed: string): Choice[] {
@@ -42,7 +79,11 @@ const menuOf = (name: string, edits: Edits) => ({
     const isMirrored = runsRightToLeft(state.sliceDoc(cell.table.from, cell.table.to));
     return (Object.entries({ ...edits(isMirrored), deleteTable }) as [ActionId, TableEdit][])
       .filter(([, edit]) => edit(state, cell) !== undefined)
-      .map(([id, edit]) => ({ id, label: labels[id], run: view => editTable(view, edit) }));
+      .map(([id, edit]) => ({
+        id,
+        label: labels[id],
+        run: view => (edit === deleteTable ? deleteWithUndo(view) : editTable(view, edit)),
+      }));
   },
 });
 
@@ -70,7 +111,29 @@ const rightClicks = ViewPlugin.define(view => {
   return { destroy: () => view.contentDOM.removeEventListener('contextmenu', listener) };
 });
 
+const theme = EditorView.theme({
+  '.cm-undo-notice': {
+    display: 'flex',
+    alignItems: 'center',
+    justifyContent: 'center',
+    background: 'var(--thread-soft)',
+    color: 'var(--ink)',
+    font: '400 14px/20px var(--ui)',
+  },
+  '.cm-undo-notice button': {
+    minHeight: '44px',
+    padding: '0 12px',
+    border: '0',
+    background: 'none',
+    color: 'var(--thread)',
+    font: '600 14px/20px var(--ui)',
+    cursor: 'pointer',
+  },
+});
+
 export const tableMenu: Extension = [
   rightClicks,
+  undoNotice,
+  theme,
   keymap.of(['Alt-F10', 'Shift-F10', 'ContextMenu'].map(key => ({ key, run: open, scope: cellKeys }))),
 ];

@@ -17,7 +17,7 @@ import { ImageStore, type StoredImage } from '../images/image-store.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { dataUrlOf, htmlFile } from '../page/as-html.ts';
 import { pathsOf, relativePath, type ExportPaths } from './export-paths.ts';
-import { withCurrentSlugs } from '../links/targets.ts';
+import { withCurrentParts } from '../links/targets.ts';
 
 const jsonVersion = 1;
 
@@ -102,7 +102,22 @@ function addPictures(files: Zippable, pictures: ReadonlyMap<string, StoredImage>
 
 function dataOf(session: SpaceSession, { documentId, kind }: ListedDocument, content: Content) {
   const threads = kind === 'page' ? threadsAsJson(session, documentId) : [];
-  return { ...content.asJson(session, documentId), ...(threads.length > 0 && { threads }) };
+  const data = { ...content.asJson(session, documentId), ...(threads.length > 0 && { threads }) };
+  // The texts of pages, notes and comments.
+  const relinked = (key: string, value: unknown): unknown =>
+    typeof value === 'string' && (key === 'text' || key === 'note')
+      ? withCurrentParts(session, documentId, value)
+      : value;
+  return JSON.parse(JSON.stringify(data, relinked)) as Readonly<Record<string, unknown>>;
+}
+
+/** A card has its key only if one of these documents links to it. */
+function withLinkedKeys<Data>(all: readonly Data[]): Data[] {
+  const text = JSON.stringify(all);
+  const linked = new Set(text.match(/(?<=#)[0-9a-f]{32}\.\d+/g));
+  return JSON.parse(text, (key, value: unknown) =>
+    key === 'key' && !linked.has(value as string) ? undefined : value,
+  ) as Data[];
 }
 
 const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
@@ -124,7 +139,7 @@ export async function exportDocument(
   const content = await contentOf(kind);
   if (content === undefined) return undefined;
   if (format === 'xlsx' || format === 'csv') return asRows(session, document, content, format);
-  const markdown = withCurrentSlugs(session, documentId, content.asMarkdown(session, documentId, title));
+  const markdown = withCurrentParts(session, documentId, content.asMarkdown(session, documentId, title));
   const pictures = picturesOf(markdown, imageStore);
   const name = fileNameOf(storedTitleOf(document), ends[format]);
   if (format === 'markdown' && pictures.size > 0) {
@@ -143,7 +158,7 @@ export async function exportDocument(
             id: documentId,
             kind,
             title,
-            ...dataOf(session, document, content),
+            ...withLinkedKeys([dataOf(session, document, content)])[0],
             pictures: dataUrls(pictures),
           });
   return { name, blob: new Blob([text], { type: types[format] }) };
@@ -211,13 +226,17 @@ export async function exportSpace(
       const file = fileOf.get(id);
       return file && encodeURI(relativePath(from, file));
     };
-  for (const document of documents) {
+  const contents = await Promise.all(documents.map(({ kind }) => contentOf(kind)));
+  const allData = withLinkedKeys(
+    documents.map((one, n) => (contents[n] && format !== 'html' ? dataOf(session, one, contents[n]) : {})),
+  );
+  for (const [n, document] of documents.entries()) {
     const { kind, documentId } = document;
     const title = storedTitleOf(document);
-    const content = await contentOf(kind);
+    const content = contents[n];
     const file = fileOf.get(documentId);
     if (content === undefined || file === undefined) continue;
-    const markdown = withCurrentSlugs(session, documentId, content.asMarkdown(session, documentId, title));
+    const markdown = withCurrentParts(session, documentId, content.asMarkdown(session, documentId, title));
     const own = picturesOf(markdown, imageStore);
     for (const [id, image] of own) pictures.set(id, image);
     const folder = file.slice(0, Math.max(0, file.lastIndexOf('/')));
@@ -226,7 +245,7 @@ export async function exportSpace(
       continue;
     }
     const known = { id: documentId, kind, ...(documentId === session.firstPage && { first: true }) };
-    const data = dataOf(session, document, content);
+    const data = allData[n];
     if (format === 'json') written.push({ ...known, title, ...(folder !== '' && { folder }), ...data });
     else {
       files[file] = bytesOf(besidePictures(markdown, own, fileOf, file));

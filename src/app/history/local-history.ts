@@ -5,7 +5,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
-import type { Passage } from '../../crdt/text/passages.ts';
+import type { PageChange } from '../../workspace/changes/pages/page-changes.ts';
 import type { TextChange } from '../../crdt/text/messages.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
 import type { AuthorOf } from './moments.ts';
@@ -104,9 +104,15 @@ export class LocalHistory implements PageHistory {
   changes(from: number, to: number): readonly TextChange[] {
     return this.#timeline?.changes(from, to) ?? [];
   }
-  passages(from: number, to: number | PageVersion): readonly Passage[] {
-    const isHere = typeof to === 'number' || this.versionText(to) !== undefined;
-    return (isHere ? this.#timeline?.passages(from, to) : undefined) ?? [];
+  pageChanges(from: number, to: number | PageVersion): readonly PageChange[] {
+    const timeline = this.#timeline;
+    if (timeline === undefined || (typeof to !== 'number' && this.versionText(to) === undefined)) return [];
+    const stretches = timeline
+      .compare(from, to)
+      .map(({ id, text, shownIn: [was = false, is = false] }) => ({ id, text, was, is }));
+    const moments = new Set<unknown>(typeof to === 'number' ? timeline.moments().slice(from, to) : []);
+    const causeOfNew = (id: OpId) => moments.has(timeline.momentOf(id)) || undefined;
+    return this.#engine?.pageChangesOf(timeline.text, stretches, { causeOfNew }) ?? [];
   }
   async authorAt(index: number): Promise<PastMoment | undefined> {
     const reader = await this.#openReader();

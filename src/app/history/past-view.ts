@@ -8,7 +8,7 @@ import type { TableOrder } from '../../space/tables/order.ts';
 import { ordersField } from '../editor/preview/tables.ts';
 import { theme } from '../editor/theme.ts';
 import type { ImageStore } from '../images/image-store.ts';
-import { markPassages, type MarkedPassage } from '../news/unseen/passage-marks.ts';
+import { markPassages, type MarkedPassage } from '../editor/changes/passage-marks.ts';
 import { strings } from './strings.ts';
 
 /** A read-only view. `root`: where it is drawn. */

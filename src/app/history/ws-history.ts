@@ -108,8 +108,11 @@ export class WsHistory extends LitElement {
   }
 
   #ask(past: Past | undefined): void {
-    const isNow = past === undefined || (typeof past === 'number' && past >= this.moments.length);
-    tell(this, 'moment-chosen', isNow ? null : past);
+    tell(this, 'moment-chosen', past ?? null);
+  }
+  /** The end of the slider is the page as it is now. The newest entry of the list opens like any other. */
+  #slide(count: number): void {
+    this.#ask(count < this.moments.length ? count : undefined);
   }
 
   /**
@@ -274,7 +277,7 @@ export class WsHistory extends LitElement {
           max=${moments.length}
           .value=${live(String(past))}
           aria-valuetext=${strings.position(who, whenOf(at?.wallMs ?? nowMs, nowMs), past, moments.length)}
-          @input=${(event: Event) => this.#ask(Number((event.currentTarget as HTMLInputElement).value))}
+          @input=${(event: Event) => this.#slide(Number((event.currentTarget as HTMLInputElement).value))}
         />
       </div>
       ${this.#named(nowMs)}

@@ -5,10 +5,11 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { EditorView } from '@codemirror/view';
-import { wordsOf, type Passage } from '../../crdt/text/passages.ts';
+import type { PageChange } from '../../workspace/changes/pages/page-changes.ts';
 import { nameOf } from '../../ui/names.ts';
-import type { MarkedPassage } from '../news/unseen/passage-marks.ts';
-import { placeOf, putBack } from '../news/unseen/put-back.ts';
+import { Places, putBack } from '../../workspace/changes/pages/put-back.ts';
+import { markedOf } from '../editor/changes/marked-changes.ts';
+import type { MarkedPassage } from '../editor/changes/passage-marks.ts';
 import { ImageStore } from '../images/image-store.ts';
 import type { PageHistory, PageSession } from '../session/document-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
@@ -39,7 +40,7 @@ export class WsPast extends LitElement {
   /** The question that is asked before others' later words are removed. */
   @state() private question: string | undefined;
   #text = '';
-  #passages: readonly Passage[] = [];
+  #changes: readonly PageChange[] = [];
   #view: EditorView | undefined;
   #imageStore: ImageStore | undefined;
 
@@ -64,26 +65,27 @@ export class WsPast extends LitElement {
     this.refused = false;
     this.question = undefined;
     this.#text = typeof past === 'object' ? (history.versionText(past.version) ?? '') : history.textAt(past);
-    this.#passages = [];
+    this.#changes = [];
     if (typeof past === 'object') return;
     const { from } = this.#period(history) ?? { from: past - 1 };
     // All of the first version is new, so nothing in it is highlighted.
-    if (from > 0 || history.start > 0) this.#passages = history.passages(from, past);
+    if (from > 0 || history.start > 0) this.#changes = history.pageChanges(from, past);
   }
-  #marked(passage: Passage): MarkedPassage {
-    const { at, removed, added } = wordsOf(passage);
-    const restore = (page: PageSession): void => {
-      putBack(page, passage);
-      tell(this, 'past-left');
-      tell(this, 'passage-put-back', placeOf(page, { ...passage, added: passage.removed }).at);
-    };
-    return {
-      at,
-      removed,
-      added: added.length === 0 ? [] : [{ from: at, to: at + added.length }],
-      label: '',
-      putBack: () => this.page && restore(this.page),
-    };
+  #marked(page: PageSession): MarkedPassage[] {
+    const places = new Places(page.crdt());
+    return this.#changes.flatMap(change => {
+      const restore = (): void => {
+        putBack(page, change);
+        tell(this, 'past-left');
+        const [first] = change.passages;
+        tell(this, 'passage-put-back', first ? new Places(page.crdt()).placeOf(first) : 0);
+      };
+      return markedOf(change, {
+        placeOf: ({ is }) => ({ at: is.from, added: is.from < is.to ? [is] : [] }),
+        label: '',
+        putBack: places.canPutBack(change) ? restore : undefined,
+      });
+    });
   }
   protected override updated(changed: PropertyValues<this>): void {
     const box = this.renderRoot.querySelector('.text');
@@ -93,7 +95,7 @@ export class WsPast extends LitElement {
     this.#imageStore ??= this.session && new ImageStore(this.session);
     const { history, past } = this;
     const orders = history?.tableOrdersAt(typeof past === 'object' ? past.version : past);
-    const marked = this.#passages.map(passage => this.#marked(passage));
+    const marked = this.page === undefined ? [] : this.#marked(this.page);
     this.#view = pastView(this.renderRoot as ShadowRoot, this.#text, marked, this.#imageStore, orders);
     box.append(this.#view.dom);
     this.#view.scrollDOM.scrollTop = scrollTop;
@@ -108,8 +110,8 @@ export class WsPast extends LitElement {
   #questionOf(history: PageHistory): string | undefined {
     const { past, session } = this;
     const others = history
-      .passages(Infinity, typeof past === 'object' ? past.version : past)
-      .flatMap(({ removed }) => removed)
+      .pageChanges(Infinity, typeof past === 'object' ? past.version : past)
+      .flatMap(({ passages }) => passages.flatMap(({ removed }) => removed))
       .flatMap(({ id, text }) => {
         const writer = session?.writerOf(id.replicaId);
         return writer?.self === false && text.trim() !== ''

@@ -14,14 +14,14 @@ import type {
   ListedAttachment,
   Piece,
 } from '../documents/incoming.ts';
-import { withCards } from '../documents/incoming-board.ts';
+import { cardsIn, withCards } from '../documents/incoming-board.ts';
 import { pictureInUrl } from '../images/data-url.ts';
 import { Contents, memoryBytesMax } from './contents.ts';
 import { FileNames } from './file-names.ts';
 import { frontMatterOf, namesOfPage } from './front-matter.ts';
 import { Refusal, bytesOf, reasonOf } from './member.ts';
 import { Reader, type Read, type ReaderOptions } from './reader.ts';
-import { refer, type Target, type Targets } from './references.ts';
+import { refer, referInComments, type Target, type Targets } from './references.ts';
 import { pictureTypeOf, signatureBytes } from './signatures.ts';
 
 const pictureBytesMax = 128 * 1024 * 1024;
@@ -50,6 +50,8 @@ export class Parcel {
   readonly #shown = new Set<string>();
   /** The paths of the pictures in a Markdown export, by their ids there. */
   readonly #pictureFiles = new Map<string, string>();
+  /** By document: what the parts of the links to it become. */
+  readonly #parts = new Map<DocumentId, ReadonlyMap<string, string>>();
   #names = new FileNames([]);
 
   constructor(options: ParcelOptions) {
@@ -103,6 +105,7 @@ export class Parcel {
       const [, id] = /(?:^|\/)pictures\/([0-9a-f]{32})\.\w+$/.exec(path) ?? [];
       if (id !== undefined) this.#pictureFiles.set(id, path);
     }
+    for (const read of this.#read) this.#parts.set(read.documentId, partsOf(read));
     const others = this.#options.attaches === true ? this.#contents.others.keys() : [];
     this.#names = new FileNames([...this.#ids.keys(), ...this.#pictures(), ...others]);
     for (const { path, title, content } of this.#read)
@@ -157,14 +160,22 @@ export class Parcel {
     return { documentId: this.#newId(), title, path: first, folder: [], content, flaws: [] };
   }
 
+  #documentTarget(documentId: DocumentId): Target {
+    return { documentId, parts: this.#parts.get(documentId) };
+  }
+
   #document(read: Identified): IncomingDocument {
     const { documentId, title, path, folder, content, flaws } = read;
     const named = { documentId, title, path, folder, flaws };
-    const targets = this.#targets(read);
+    const targets = { ...this.#targets(read), parts: this.#parts.get(documentId) };
     if (typeof content !== 'string')
       return {
         ...named,
-        content: withCards(content, card => this.#card(card, targets)),
+        content: withCards(content, card => ({
+          ...this.#card(card, targets),
+          key: card.key && targets.parts?.get(card.key),
+          ...(card.comments && { comments: referInComments(card.comments, targets) }),
+        })),
       };
     const { end: start, title: declared } = frontMatterOf(content);
     const { pieces, lost } = refer(content, start, targets);
@@ -173,7 +184,9 @@ export class Parcel {
       ...named,
       title: title || declared,
       content: { kind: 'page', pieces, start },
-      ...(read.threads && { threads: read.threads }),
+      ...(read.threads && {
+        threads: read.threads.map(one => ({ ...one, comments: referInComments(one.comments, targets) })),
+      }),
       flaws:
         lost > 0 && read.exportedId === undefined ? [...flaws, { type: 'lost-links', count: lost }] : flaws,
     };
@@ -208,7 +221,7 @@ export class Parcel {
   #target(path: string | undefined): Target | undefined {
     if (path === undefined) return undefined;
     const documentId = this.#ids.get(path);
-    if (documentId !== undefined) return { documentId };
+    if (documentId !== undefined) return this.#documentTarget(documentId);
     return this.#contents.others.has(path) ? { file: path } : { picture: path };
   }
   /** Older exports do not say which id a document had; a link to it has its name. */
@@ -221,7 +234,7 @@ export class Parcel {
     const found =
       this.#read.find(({ exportedId }) => exportedId === id) ??
       this.#read.find(({ exportedId, title }) => exportedId === '' && title !== '' && title === name);
-    return found && { documentId: found.documentId };
+    return found && this.#documentTarget(found.documentId);
   }
 
   /** A file as it came, to be attached. Rejects with a `Refusal`. */
@@ -250,6 +263,17 @@ export class Parcel {
       return undefined;
     }
   }
+}
+
+/**
+ * A card's key is known only once it is written, and links to it may be written first. So they get an alias, which
+ * names no node, and the import records that the card has moved from there (card-moves.ts).
+ */
+function partsOf({ documentId, content, anchors = {} }: Identified): ReadonlyMap<string, string> {
+  if (typeof content === 'string') return new Map(Object.entries(anchors));
+  return new Map(
+    cardsIn(content).flatMap(({ key }, n) => (key ? [[key, `${documentId}.${String(n)}`]] : [])),
+  );
 }
 
 /** Notion writes each table twice: as it is shown, and with all its columns. */

@@ -37,6 +37,8 @@ export interface Read extends Pick<ExportedDocument, 'threads' | 'isFirst'> {
   readonly flaws: readonly Flaw[];
   /** A document's id in Peerloom's JSON, or '' if the file does not say. */
   readonly exportedId?: string;
+  /** Of a web page: by the ids of its elements, the slugs of their headings. */
+  readonly anchors?: Readonly<Record<string, string>>;
 }
 type Header = Omit<Read, 'content'>;
 
@@ -110,14 +112,14 @@ export class Reader {
   }
 
   async #webPage(header: Header, html: string, frontMatter = ''): Promise<Read> {
-    const { markdown, linked, missing } = await readWebPage(html, this.#options.readHtml);
+    const { markdown, linked, missing, anchors } = await readWebPage(html, this.#options.readHtml);
     // A page that a script would have written has no text. A note may be only its title.
     if (markdown === '' && header.title === '')
       throw new Refusal(/\.docx$/i.test(header.path) ? 'empty' : 'web-page');
     const flaws: Flaw[] = [];
     if (linked > 0) flaws.push({ type: 'pictures-elsewhere', count: linked });
     if (missing > 0) flaws.push({ type: 'pictures-missing', count: missing });
-    return pageOf(withFlaws(header, flaws), frontMatter + markdown);
+    return { ...pageOf(withFlaws(header, flaws), frontMatter + markdown), anchors };
   }
 
   /** Several sheets become a folder. */

@@ -13,9 +13,10 @@ import type { DocumentId } from '../../base/ids.ts';
 import { escapeInline } from '../../space/pages/escape.ts';
 import { pictureAddress } from '../clipboard/clip.ts';
 import { isBeside } from '../documents/file-names.ts';
-import type { Piece } from '../documents/incoming.ts';
+import type { IncomingComment, Piece } from '../documents/incoming.ts';
 import { longParagraphs } from '../../workspace/text/syntax/long-paragraphs.ts';
 import { slugOf } from '../../workspace/text/headings.ts';
+import { commentLinks } from '../../workspace/text/address.ts';
 
 export interface Referred {
   readonly pieces: readonly Piece[];
@@ -24,11 +25,13 @@ export interface Referred {
 }
 
 /** What a reference leads to; undefined: nothing that came along. */
-export type Target =
-  | { readonly picture: string }
-  | { readonly file: string }
-  | { readonly documentId: DocumentId };
-export interface Targets {
+export type Target = { readonly picture: string } | { readonly file: string } | DocumentTarget;
+interface DocumentTarget {
+  readonly documentId: DocumentId;
+  /** By the keys of its cards in an export, or the ids in its HTML: what links say instead. */
+  readonly parts?: ReadonlyMap<string, string> | undefined;
+}
+export interface Targets extends Pick<DocumentTarget, 'parts'> {
   /** By an address, as in `[text](address)`. */
   linked(address: string, label: string): Target | undefined;
   /** By a name, as in `[[name]]`. Undefined: such brackets are plain text. */
@@ -130,13 +133,29 @@ const linkInHtml = /\[([^[\]\n]{0,500})\]\(([^()\s]+)\)/g;
 
 const labelOf = (text: string): string => text.slice(1, -1).trim().replace(/\s+/g, ' ').toLowerCase();
 
-/** The `#part` of an address, if it has one. A card gets a new key here, so its link names it by its label. */
-function partOf(address: string, label: string): string {
+/** The `#part` of an address, if it has one. An older export has no keys of cards, so the label names them. */
+function partOf(address: string, label: string, parts: DocumentTarget['parts']): string {
   const part = /#([^#<>]+)>?$/.exec(address)?.[1];
   if (part === undefined) return '';
+  const known = parts?.get(part) ?? parts?.get(new URLSearchParams(`id=${part}`).get('id') ?? '');
+  if (known !== undefined) return `#${known}`;
   if (/^[0-9a-f]{32}\.\d+$/.test(part)) return `#${slugOf(label)}`;
   return `#${/[\s()]/.test(part) ? slugOf(part) : part}`;
 }
+
+const addressOf = ({ documentId, parts }: DocumentTarget, old: string, label: string): string =>
+  `peerloom:${documentId}${partOf(old, label, parts)}`;
+
+/** A comment is plain text, but for its links within the space. */
+export const referInComments = (comments: readonly IncomingComment[], targets: Targets): IncomingComment[] =>
+  comments.map(comment => ({
+    ...comment,
+    text: comment.text.replace(commentLinks, (link, label: string) => {
+      const address = link.slice(label.length + 3, -1);
+      const target = targets.linked(address, label);
+      return target && 'documentId' in target ? `[${label}](${addressOf(target, address, label)})` : link;
+    }),
+  }));
 
 class References {
   readonly #text: string;
@@ -183,7 +202,7 @@ class References {
     const target = this.#linked(address, '');
     if (target === undefined) return;
     if ('documentId' in target) {
-      this.#replaceAddress(node, target.documentId);
+      this.#replaceAddress(node, target);
       return;
     }
     this.#defined.set(labelOf(this.#at(label)), target);
@@ -214,7 +233,7 @@ class References {
       if (url !== null && isBeside(address)) this.#lost++;
       return false;
     }
-    if ('documentId' in target) this.#replaceAddress(node, target.documentId);
+    if ('documentId' in target) this.#replaceAddress(node, target);
     else if ('file' in target) this.#attach(node, target.file, label);
     else this.#show(node, target.picture, label);
     return true;
@@ -240,7 +259,7 @@ class References {
     const label = this.#text.slice(open.to, close.from);
     const target = address === '' ? this.#definitionOf(node, label) : this.#linked(address, label);
     if (target === undefined) this.#lost += isBeside(address) ? 1 : 0;
-    else if ('documentId' in target) this.#replaceAddress(node, target.documentId);
+    else if ('documentId' in target) this.#replaceAddress(node, target);
     else if (node.getChild('Image') !== null) {
       // A link to a file would hide the picture in it. The file is attached all the same.
       this.#edits.push(
@@ -251,7 +270,7 @@ class References {
     else if (target.picture.startsWith('data:')) this.#show(node, target.picture, label);
     else this.#attach(node, target.picture, label);
   }
-  #replaceAddress(node: SyntaxNode, documentId: DocumentId): void {
+  #replaceAddress(node: SyntaxNode, target: DocumentTarget): void {
     const url = node.getChild('URL');
     if (url === null) return;
     const [open, close] = node.getChildren('LinkMark');
@@ -259,7 +278,7 @@ class References {
     this.#edits.push({
       from: url.from,
       to: url.to,
-      insert: `peerloom:${documentId}${partOf(this.#at(url), label)}`,
+      insert: addressOf(target, this.#at(url), label),
     });
   }
 
@@ -312,7 +331,7 @@ class References {
       const target = this.#linked(address, label);
       const from = node.from + index + label.length + 3;
       if (target !== undefined && 'documentId' in target)
-        this.#edits.push({ from, to: from + address.length, insert: `peerloom:${target.documentId}` });
+        this.#edits.push({ from, to: from + address.length, insert: addressOf(target, address, label) });
     }
     for (const match of this.#at(node).matchAll(/<img\b[^>]*>/gi)) {
       const [tag] = match;

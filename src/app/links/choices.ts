@@ -10,6 +10,7 @@ import { cardsIn } from '../../workspace/model/linking.ts';
 import { addressOfTarget } from '../../workspace/text/address.ts';
 import { linkStrings } from './strings.ts';
 import { entriesOf, headingsIn, titleOfEntry, type LinkSession } from './targets.ts';
+import { HeadingLinks } from '../../workspace/model/heading-links.ts';
 
 export interface LinkChoice {
   readonly label: string;
@@ -19,7 +20,7 @@ export interface LinkChoice {
   readonly insert: string;
   /** Its title was typed in full. */
   readonly isExact: boolean;
-  /** Creates the target. */
+  /** Creates the target, or pins it. */
   readonly run?: () => void;
 }
 
@@ -28,6 +29,7 @@ interface Candidate {
   readonly hint: () => string;
   readonly documentId: DocumentId;
   readonly part: string;
+  readonly run?: () => void;
 }
 
 /** Typing another letter narrows the list. */
@@ -67,15 +69,18 @@ export function linkChoices(session: LinkSession, written: string, own?: Documen
     const parts = hasCards(entries.find(one => one.documentId === documentId)?.kind)
       ? cardsIn(session, documentId).map(card => ({ title: card.title, part: card.key }))
       : headingsIn(session, documentId).flatMap(one =>
-          one.from === 0 ? [] : { title: one.title, part: one.slug },
+          one.from === 0
+            ? []
+            : { title: one.title, part: one.part, run: () => new HeadingLinks(session, documentId).pin(one) },
         );
     return parts.map(part => ({ ...part, documentId, hint: () => title }));
   };
-  const choiceOf = ({ title, hint, documentId, part }: Candidate, wanted: string): LinkChoice => ({
+  const choiceOf = ({ title, hint, documentId, part, run }: Candidate, wanted: string): LinkChoice => ({
     label: title,
     hint: hint(),
     insert: linkTo(title, documentId, part),
     isExact: fold(title) === fold(wanted),
+    ...(run && { run }),
   });
 
   const nearby = typed === '' ? [] : documents.filter(one => hasCards(one.kind) || one.documentId === own);

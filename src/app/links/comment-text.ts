@@ -6,8 +6,7 @@ import type { DocumentId } from '../../base/ids.ts';
 import { documentHref } from '../session/route.ts';
 import { isAppHref } from './address.ts';
 import { pathOf, type LinkSession } from './targets.ts';
-
-const links = /\[((?:\\.|[^[\]\\\n])*)\]\(peerloom:([0-9a-f]{32})(?:#([^()\s]*))?\)/g;
+import { commentLinks } from '../../workspace/text/address.ts';
 
 export function commentText(
   text: string,
@@ -24,7 +23,7 @@ export function commentText(
     );
   const parts: unknown[] = [];
   let end = 0;
-  for (const { 0: all, 1: label = '', 2: id, 3: part, index } of text.matchAll(links)) {
+  for (const { 0: all, 1: label = '', 2: id, 3: part, index } of text.matchAll(commentLinks)) {
     const href = documentHref(session.spaceId, id as DocumentId, part);
     const path = pathOf(session, href);
     // Only the picker writes such a link, so its label was the target's title.

@@ -4,7 +4,9 @@ import { relabel } from '../../workspace/editing/relabel.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { openSession } from '../testing/session.ts';
 import { linkChoices } from './choices.ts';
-import { headingOf, recordSlug, withCurrentSlugs } from './targets.ts';
+import { headingOf, withCurrentParts } from './targets.ts';
+import { erasedNameOf } from '../../replica/documents/erased-names.ts';
+import { anchorValue } from '../../workspace/model/stored-anchor.ts';
 
 const idOf = (n: number) => String(n).repeat(32) as DocumentId;
 
@@ -37,10 +39,21 @@ test('only a label that was the title follows a renaming, and none in code', asy
   expect(session.pageOf(idOf(1)).text()).toBe(text('A\\*'));
 });
 
-test('a former slug finds its heading after further edits, and an export writes the current one', async () => {
-  const session = await spaceOf('# A\n\n## Dues');
-  recordSlug(session, idOf(0), 'fees', 5);
-  session.pageOf(idOf(0)).insertUntracked(4, '\n## Boats\n');
-  expect(headingOf(session, idOf(0), 'fees')?.title).toBe('Dues');
-  expect(withCurrentSlugs(session, idOf(0), '[x](#fees) [y](#gone)')).toBe('[x](#dues) [y](#gone)');
-});
+test.for([
+  ['as it is', 'fees'],
+  ['as a hash', erasedNameOf('fees')],
+])(
+  'a former slug that version 2.0 stored %s finds its heading, until another heading has that slug',
+  async ([, key = '']) => {
+    const session = await spaceOf('# A\n\n## Dues');
+    const page = session.pageOf(idOf(0));
+    session
+      .valuesOf(idOf(0))
+      .transact(document => void document.map('former-slugs').set(key, anchorValue(page.anchorOf(5, 6))));
+    page.insertUntracked(4, '\n## Boats\n');
+    expect(headingOf(session, idOf(0), 'fees')?.title).toBe('Dues');
+    expect(withCurrentParts(session, idOf(0), '[x](#fees) [y](#gone)')).toBe('[x](#dues) [y](#gone)');
+    page.insertUntracked(4, '\n## Fees\n');
+    expect(headingOf(session, idOf(0), 'fees')?.title).toBe('Fees');
+  },
+);

@@ -11,6 +11,8 @@ export const linkStrings = {
   copied: t('links.copied', 'Copied.'),
   notCopied: t('links.notCopied', 'The browser did not allow copying.'),
   missing: t('links.missing', 'Deleted, or not here yet'),
+  headingGone: t('links.headingGone', 'The heading that this link leads to was deleted, or is not here yet.'),
+  cardGone: t('links.cardGone', 'The card that this link leads to was deleted, or is not here yet.'),
   newPage: (title: string): string => t('links.newPage', 'New page “{title}”', { title }),
   changed: t('links.changed', 'Changed'),
   contents: t('links.contents', 'Contents'),

@@ -1,18 +1,26 @@
 /** Finds the documents, headings and cards that links lead to, and the links that lead to them. */
 import { hasCards } from '../../base/document-kinds.ts';
 import type { DocumentId } from '../../base/ids.ts';
-import type { StoredKey } from '../../base/stored-keys.ts';
-import { erasedNameOf } from '../../replica/documents/erased-names.ts';
-import { formerKeysOf } from '../../replica/documents/former-ids.ts';
-import { readCatalogue } from '../../workspace/model/catalogue.ts';
+import { cleanTitle, keyOf } from '../../base/values.ts';
+import { presentKeyOf } from '../../replica/documents/former-ids.ts';
+import { followMoves } from '../../workspace/merge/moved-cards.ts';
+import { boardTree } from '../../workspace/model/board.ts';
+import { kindOf, readCatalogue } from '../../workspace/model/catalogue.ts';
+import { nodeOf } from '../../workspace/model/edits.ts';
 import { foldersAbove } from '../../workspace/model/folder-path.ts';
+import {
+  HeadingLinks,
+  type HeadingSession,
+  type LinkedHeading,
+} from '../../workspace/model/heading-links.ts';
 import { cardsIn, linkingTexts } from '../../workspace/model/linking.ts';
 import { titleOfPage } from '../../workspace/model/titles.ts';
-import { headingLike, headingsOf, slugOf, type Heading } from '../../workspace/text/headings.ts';
-import { anchorFrom, anchorValue } from '../session/stored-anchor.ts';
+import { addressOfTarget } from '../../workspace/text/address.ts';
+import { slugOf, type Heading } from '../../workspace/text/headings.ts';
 import { linkStrings } from './strings.ts';
 import { documentHref, parseRoute } from '../session/route.ts';
 import type { ContentSession } from '../session/space-session.ts';
+import { treeOf, type CardRef } from '../../workspace/model/card-moves.ts';
 
 export type LinkSession = ContentSession;
 
@@ -28,64 +36,51 @@ function decoded(part: string): string {
   return new URLSearchParams(`part=${part.replace(/[+&]/g, encodeURIComponent)}`).get('part') ?? part;
 }
 
-const parsed = new WeakMap<object, { readonly text: string; readonly headings: readonly Heading[] }>();
+export const headingsIn = (session: HeadingSession, documentId: DocumentId): readonly LinkedHeading[] =>
+  new HeadingLinks(session, documentId).all();
 
-export function headingsIn(session: Pick<LinkSession, 'pageOf'>, documentId: DocumentId): readonly Heading[] {
-  const page = session.pageOf(documentId);
-  const text = page.text();
-  const known = parsed.get(page);
-  if (known?.text === text) return known.headings;
-  const headings = headingsOf(text);
-  parsed.set(page, { text, headings });
-  return headings;
-}
+export const headingOf = (
+  session: HeadingSession,
+  documentId: DocumentId,
+  part: string,
+): Heading | undefined => new HeadingLinks(session, documentId).headingOf(decoded(part));
 
-/** By the hash of a slug: where the heading is that had it before it was reworded. Links are never rewritten for that. */
-const formerSlugs = 'former-slugs' satisfies StoredKey<'page'>;
+type CardSession = Parameters<typeof cardsIn>[0];
 
-export function recordSlug(session: LinkSession, documentId: DocumentId, slug: string, at: number): void {
-  const anchor = anchorValue(session.pageOf(documentId).anchorOf(at, at + 1));
-  session
-    .valuesOf(documentId)
-    .transact(document => void document.map(formerSlugs).set(erasedNameOf(slug), anchor));
-}
-
-export function headingOf(session: LinkSession, documentId: DocumentId, part: string): Heading | undefined {
-  const slug = decoded(part);
-  const headings = headingsIn(session, documentId);
-  const named = headings.find(one => one.slug === slug);
-  if (named !== undefined) return named;
-  const page = session.pageOf(documentId);
-  const former = session.valuesOf(documentId).document.map(formerSlugs);
-  // Versions up to 2.0 stored the slug itself.
-  const stored = former.keys();
-  const key = [slug, slugOf(slug)].flatMap(one => [erasedNameOf(one), one]).find(one => stored.includes(one));
-  const anchor = key === undefined ? undefined : anchorFrom(former.get(key));
-  const at = anchor && page.positionOf(anchor)?.from;
-  return (
-    headings.find(({ from, to }) => at !== undefined && from <= at && at <= to) ??
-    headingLike(page.text(), headings, slug)
-  );
-}
-
-/** An import gives cards new keys, so an imported link names a card by the slug of its title. */
-export function cardOf(session: LinkSession, documentId: DocumentId, part: string) {
+/** The card on the board that has it now. A link from another program, or from an older import, names it by its title. */
+export function cardOf(session: CardSession, documentId: DocumentId, part: string) {
   const { document } = session.valuesOf(documentId);
-  return cardsIn(session, documentId).find(
-    ({ key, title }) =>
-      key === part || slugOf(title) === decoded(part) || formerKeysOf(document, key).includes(part),
-  );
+  const titleOf = (card: CardRef): string => cleanTitle(treeOf(session, card).get(card.id, 'title'));
+  const node = nodeOf(presentKeyOf(document, part));
+  const named = () =>
+    [
+      ...cardsIn(session, documentId).flatMap(({ key }) => nodeOf(key) ?? []),
+      ...document.tree(boardTree).children('trash'),
+    ].filter(id => slugOf(titleOf({ documentId, id })) === decoded(part));
+  const [card] = (node ? [node] : named()).flatMap(id => followMoves(session, { documentId, id }) ?? []);
+  return card && { documentId: card.documentId, key: keyOf(card.id), title: titleOf(card) };
 }
 
-/** The folders, the document and the part that `href` leads to. Undefined: no document of this space. */
+const isBoard = ({ catalogue }: CardSession, documentId: DocumentId): boolean =>
+  hasCards(kindOf(catalogue.document.map('documents').map(documentId).get('kind')));
+
+/** The heading or card, and the document that has it now. Undefined if it is gone. */
+export function partOf(session: CardSession, documentId: DocumentId, part: string) {
+  const card = isBoard(session, documentId) ? cardOf(session, documentId, part) : undefined;
+  const heading = isBoard(session, documentId) ? undefined : headingOf(session, documentId, part);
+  return card
+    ? { ...card, part: card.key }
+    : heading && { documentId, part: heading.slug, title: heading.title };
+}
+
+/** The folders, the document and the part that `href` leads to. Undefined: nothing that this space has. */
 export function pathOf(session: LinkSession, href: string): readonly string[] | undefined {
   const route = parseRoute(href.slice(href.indexOf('#') + 1));
   if (route?.type !== 'document') return undefined;
-  const { documentId, part } = route;
+  const inner = route.part === undefined ? undefined : partOf(session, route.documentId, route.part);
+  const { documentId } = inner ?? route;
   const entry = entriesOf(session).find(one => one.documentId === documentId);
-  if (entry === undefined) return undefined;
-  const partOf = hasCards(entry.kind) ? cardOf : headingOf;
-  const inner = part === undefined ? undefined : partOf(session, documentId, part);
+  if (entry === undefined || (route.part !== undefined && inner === undefined)) return undefined;
   return [
     ...foldersAbove(session.catalogue.document, documentId).map(({ title }) => title),
     titleOfEntry(session, entry),
@@ -102,13 +97,22 @@ export const linkedFrom = (session: LinkSession, documentId: DocumentId) =>
       href: documentHref(session.spaceId, entry.documentId, card?.key),
     }));
 
-/** For an export, whose readers know no former slugs. `own`: the document that has this Markdown. */
-export const withCurrentSlugs = (session: LinkSession, own: DocumentId, markdown: string): string =>
-  markdown.replace(
-    /\]\((peerloom:([0-9a-f]{32}))?#([^()\s]+)\)/g,
-    (all, ...groups: (string | undefined)[]) => {
-      const [address = '', id = own, part = ''] = groups;
-      const slug = headingOf(session, id as DocumentId, part)?.slug;
-      return slug === undefined || slug === decoded(part) ? all : `](${address}#${slug})`;
-    },
-  );
+const addresses = /(?<=\]\(<?|^ {0,3}\[[^\]\n]+\]: *<?)(?:peerloom:([0-9a-f]{32}))?#([^()<>\s]+)/gm;
+
+/**
+ * For an export or a copy, which has no pins and no record of moves: links name their headings' present slugs, and
+ * their cards' present boards and keys. `own`: the document that has this Markdown.
+ */
+export const withCurrentParts = (session: CardSession, own: DocumentId, markdown: string): string =>
+  markdown.replace(addresses, (all, id: DocumentId | undefined, part: string) => {
+    const now = partOf(session, id ?? own, part);
+    if (now !== undefined)
+      return now.part === decoded(part) && now.documentId === (id ?? own)
+        ? all
+        : addressOfTarget({ documentId: id && now.documentId, part: now.part });
+    // In the copy, the part of what is gone might name something else.
+    const isTaken = isBoard(session, id ?? own)
+      ? nodeOf(part) !== undefined
+      : headingsIn(session, id ?? own).some(({ slug }) => slug === decoded(part));
+    return isTaken ? `${all}-deleted` : all;
+  });

@@ -31,6 +31,7 @@ import { pollTree } from '../../workspace/model/poll.ts';
 import { readGuests } from '../../services/guest-links/records.ts';
 import { followMoves } from '../../workspace/merge/moved-cards.ts';
 import { describeShown } from '../documents/shown-fields.ts';
+import { withLinksAsLabels } from '../../workspace/text/address.ts';
 
 export interface NewsEntry {
   /** The same whenever the same thing is found. */
@@ -67,7 +68,7 @@ export interface NewsEntry {
 }
 
 const excerptLength = 160;
-const excerpt = (text: string): string => truncate(text, excerptLength);
+const excerpt = (text: string): string => truncate(withLinksAsLabels(text), excerptLength);
 
 /** A mention quotes its whole line up to this length, and of a longer one the part around it. */
 const lineLengthMax = 400;

@@ -11,12 +11,14 @@ import { tableElement } from '../editor/preview/table-dom.ts';
 import { footnoteName } from '../../workspace/text/syntax/footnotes.ts';
 import { definitionsOf } from '../../workspace/text/syntax/link-targets.ts';
 import { nextPiece } from '../../workspace/text/syntax/long-paragraphs.ts';
-import { calloutOf } from '../technical/callouts.ts';
+import { calloutOf } from '../../workspace/text/callouts.ts';
 import { calloutTitles } from '../technical/strings.ts';
 
 export interface Block {
   /** Where its text begins. */
   readonly from: number;
+  /** Where it began when `element` was made. */
+  readonly madeAt: number;
   readonly text: string;
   /** The page's link and footnote definitions when the block was made. */
   readonly defined: string;
@@ -238,7 +240,7 @@ export function blocksOf(source: Source, before: readonly Block[] = []): Block[]
     if (known !== undefined) return { ...known, from, defined };
     const making = { ...source, begin: from, definitions: () => definitions };
     const element = make(node, making) ?? document.createElement('p');
-    return { from, text: texts[n] ?? '', defined, element };
+    return { from, madeAt: from, text: texts[n] ?? '', defined, element };
   });
 }
 

@@ -4,7 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import type { DocumentId } from '../../base/ids.ts';
 import { base } from '../../ui/base.styles.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
-import type { Heading } from '../../workspace/text/headings.ts';
+import type { LinkedHeading } from '../../workspace/model/heading-links.ts';
 import { linkStrings } from '../links/strings.ts';
 import { headingsIn, type LinkSession } from '../links/targets.ts';
 import { documentHref } from '../session/route.ts';
@@ -105,8 +105,8 @@ export class WsContents extends LitElement {
   @property({ attribute: false }) session: LinkSession | undefined;
   @property({ attribute: false }) documentId: DocumentId | undefined;
   @property({ attribute: false }) unseenAt: UnseenRanges = [];
-  @state() private headings: readonly Heading[] = [];
-  /** The slug of the section that is being read. */
+  @state() private headings: readonly LinkedHeading[] = [];
+  /** The part of the section that is being read. */
   @state() private current: string | undefined;
   @state() private isOpen = false;
   #timer: number | undefined;
@@ -119,7 +119,7 @@ export class WsContents extends LitElement {
 
   /** `at`: a position in the text near the top of the window. */
   follow(at: number): void {
-    this.current = this.headings.findLast(({ from }) => from <= at)?.slug;
+    this.current = this.headings.findLast(({ from }) => from <= at)?.part;
   }
 
   #leave(): void {
@@ -164,11 +164,11 @@ export class WsContents extends LitElement {
       <nav aria-labelledby="title" @keydown=${key}>
         <p id="title">${linkStrings.contents}</p>
         ${headings.map(
-          ({ title, slug, level, from }, at) =>
+          ({ title, part, level, from }, at) =>
             html`<a
               dir="auto"
-              href=${documentHref(session.spaceId, documentId, slug)}
-              aria-current=${slug === this.current ? 'location' : nothing}
+              href=${documentHref(session.spaceId, documentId, part)}
+              aria-current=${part === this.current ? 'location' : nothing}
               aria-description=${hasUnseen(this.unseenAt, from, headings[at + 1]?.from) ? linkStrings.changed : nothing}
               .style=${`padding-inline-start: ${String(12 * (1 + level - top))}px`}
               @click=${close}

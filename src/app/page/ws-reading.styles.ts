@@ -211,6 +211,12 @@ export const styles = css`
   :is(th, td):first-child {
     padding-inline-start: 0;
   }
+  [data-pinned] {
+    position: relative;
+    z-index: 1;
+    background: var(--sheet);
+    box-shadow: 0 1px var(--line-control);
+  }
   th {
     border-bottom-color: var(--line-control);
     font-weight: 600;

@@ -38,6 +38,7 @@ import { technicalStyles } from '../technical/styles.ts';
 import { hasUnseen, type UnseenRanges } from '../news/unseen/unseen-ranges.ts';
 import './ws-contents.ts';
 import { isInputMethodKey } from '../../ui/input-method.ts';
+import { pinTableHeads } from '../editor/preview/table-heads.ts';
 
 /** Others' edits appear after a pause of this length … */
 const pauseMs = 1000;
@@ -72,6 +73,7 @@ export class WsReading extends LitElement {
   constructor() {
     super();
     this.addController({ hostDisconnected: () => this.#leave() });
+    this.addEventListener('scroll', () => pinTableHeads(this, this.renderRoot), { passive: true });
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -134,8 +136,8 @@ export class WsReading extends LitElement {
     const heading = element.closest('article > :is(h1, h2, h3, h4, h5, h6):not(:first-child)');
     const block = heading && this.blocks.find(one => one.element === heading);
     if (!block || session === undefined || documentId === undefined) return undefined;
-    const slug = headingsIn(session, documentId).find(({ to }) => to > this.#stored(block.from))?.slug;
-    return { element: heading, href: documentHref(session.spaceId, documentId, slug), isHeading: true };
+    const part = headingsIn(session, documentId).find(({ to }) => to > this.#stored(block.from))?.part;
+    return { element: heading, href: documentHref(session.spaceId, documentId, part), isHeading: true };
   }
 
   #stored(at: number): number {
@@ -144,8 +146,20 @@ export class WsReading extends LitElement {
   #blockAt(at: number): Block | undefined {
     return this.blocks.findLast(({ from }) => this.#stored(from) <= at);
   }
+  /** The block at a position or, in a table, the row. */
+  #elementAt(at: number): HTMLElement | undefined {
+    const block = this.#blockAt(at);
+    const cells = [...(block?.element.querySelectorAll<HTMLElement>(':is(th, td)[data-at]') ?? [])];
+    // The cells of a block that has shifted still have their first positions.
+    const shift = (block?.from ?? 0) - (block?.madeAt ?? 0);
+    const before = cells
+      .map(cell => ({ cell, from: this.#stored(Number(cell.dataset.at) + shift) }))
+      .filter(({ from }) => from <= at)
+      .sort((a, b) => a.from - b.from);
+    return before.at(-1)?.cell.closest('tr') ?? block?.element;
+  }
   keepInSight(at: number): void {
-    this.#blockAt(at)?.element.scrollIntoView({ block: 'nearest' });
+    this.#elementAt(at)?.scrollIntoView({ block: 'nearest' });
   }
   /** Marks the block in which a range of the text begins, and scrolls to it. */
   reveal(from: number): void {
@@ -169,7 +183,7 @@ export class WsReading extends LitElement {
   }
   #mark(at: number | undefined): void {
     this.renderRoot.querySelector('.marked')?.classList.remove('marked');
-    const element = at === undefined ? undefined : this.#blockAt(at)?.element;
+    const element = at === undefined ? undefined : this.#elementAt(at);
     element?.classList.add('marked');
     element?.scrollIntoView({ block: 'center' });
   }

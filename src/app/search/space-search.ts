@@ -18,6 +18,7 @@ import type { Part } from '../documents/search-parts.ts';
 import { readThreads } from '../comments/comments.ts';
 import { fold } from '../../base/text-match.ts';
 import { nameOf } from '../../ui/names.ts';
+import { withLinksAsLabels } from '../../workspace/text/address.ts';
 
 export { results } from './results.ts';
 export { styles as resultStyles } from './results.styles.ts';
@@ -119,7 +120,7 @@ export class SpaceSearch {
       all.map(({ author, text }) => ({
         key: id,
         from: 0,
-        text: `${nameOf(this.#session.writerOf(author).profile.name)}: ${text}`,
+        text: `${nameOf(this.#session.writerOf(author).profile.name)}: ${withLinksAsLabels(text)}`,
       })),
     );
     return [...named, ...content.partsOf(this.#session, documentId), ...comments];

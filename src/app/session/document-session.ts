@@ -2,10 +2,10 @@
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { DocumentChange } from '../../crdt/document/messages.ts';
-import type { IdRange, RelativePosition, TextChange } from '../../crdt/text/messages.ts';
+import type { IdRange, TextChange } from '../../crdt/text/messages.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
-import type { Passage } from '../../crdt/text/passages.ts';
+import type { PageChange } from '../../workspace/changes/pages/page-changes.ts';
 import type { TableOrder } from '../../space/tables/order.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import type { TextTransaction } from '../../crdt/undo/text-transaction.ts';
@@ -13,6 +13,7 @@ import type { TextEdit } from '../../crdt/undo/text-edit.ts';
 import type { Copies } from '../../replica/peers/devices.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { Replica } from '../../replica/replica.ts';
+import type { TextAnchor } from '../../workspace/model/stored-anchor.ts';
 import type { BoundText } from '../../space/codemirror/bound-text.ts';
 
 /** A batch that wrote on the page. */
@@ -49,8 +50,8 @@ export interface PageHistory {
    * order, and each applies after the ones before it.
    */
   changes(from: number, to: number): readonly TextChange[];
-  /** The same as passages that can be put back. `Infinity` is now. None for a version that has not arrived. */
-  passages(from: number, to: number | PageVersion): readonly Passage[];
+  /** The same as a person sees them. `Infinity` is now. None for a version that has not arrived. */
+  pageChanges(from: number, to: number | PageVersion): readonly PageChange[];
   /** Who wrote the character that is now at `index`; undefined for text that is not in a batch yet. */
   authorAt(index: number): Promise<PastMoment | undefined>;
   /** How many devices have the last of the first `count` moments, as far as they have reported. */
@@ -72,11 +73,7 @@ export interface PageHistory {
   restore(count: number): boolean;
 }
 
-/** A range of text that follows its first and last character through edits. */
-export interface TextAnchor {
-  readonly start: RelativePosition;
-  readonly end: RelativePosition;
-}
+export type { TextAnchor };
 
 /** Who wrote on a page. */
 export interface Written {

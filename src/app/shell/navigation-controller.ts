@@ -51,6 +51,7 @@ export class NavigationController {
     space.addEventListener('place-chosen', ({ detail }) => void this.#goTo(detail));
     const moved = (): void => {
       this.#arrival = this.#places.move(space.page?.place) ?? this.#arrival;
+      this.#followCard().catch(console.error);
       space.requestUpdate();
     };
     // A link to the current address adds no entry to the history.
@@ -90,6 +91,15 @@ export class NavigationController {
     this.#focusNext = true;
     this.#focusFor = this.#documents.view?.current.documentId;
     return new Promise(resolve => (this.#arrived = resolve));
+  }
+
+  /** The board that a link names may have been deleted since its card moved away, and is then never shown. */
+  async #followCard(): Promise<void> {
+    const { hash } = location;
+    const route = parseRoute(hash.slice(1));
+    if (route?.type !== 'document' || route.part === undefined) return;
+    const { followCard } = await load.linkTargets();
+    if (hash === location.hash) followCard(this.#space, route.documentId, route.part);
   }
 
   /** Goes to the place that was left, or else to the heading or card that the address names. */

@@ -1,6 +1,6 @@
 /** A fake page, without a replica. It checks the edits, so a binding that drifts fails at once. */
 import type { IdRange, TextChange } from '../../crdt/text/messages.ts';
-import { passagesOf, type Passage } from '../../crdt/text/passages.ts';
+import { pageChangesOf, type PageChange } from '../../workspace/changes/pages/page-changes.ts';
 import { shownPositions, type ShownPosition } from '../../crdt/text/shown-positions.ts';
 import { Text } from '../../crdt/text/text.ts';
 import type { TextEdit } from '../../crdt/undo/text-edit.ts';
@@ -80,15 +80,15 @@ class PlainHistory implements PageHistory {
   tableOrdersAt(): [] {
     return [];
   }
-  passages(from: number, to: number | PageVersion): Passage[] {
+  pageChanges(from: number, to: number | PageVersion): PageChange[] {
     if (typeof to !== 'number' || from > to) return [];
     const before = this.textAt(from);
     const id = { replicaId: replica(0), counter: 0 };
     return this.changes(from, to).flatMap(change =>
-      passagesOf([
+      pageChangesOf(new Text(replica(0), { next: 0 }), [
         { id, text: before.slice(0, change.from), was: true, is: true },
         { id, text: before.slice(change.from, change.to), was: true, is: false },
-        { id, text: change.insert, was: false, is: true },
+        { id: { replicaId: replica(1), counter: 0 }, text: change.insert, was: false, is: true },
         { id, text: before.slice(change.to), was: true, is: true },
       ]),
     );

@@ -13,7 +13,6 @@ import type { TextVersion } from '../../crdt/text/history.ts';
 import type { KnownText } from '../../crdt/text/deleted-text.ts';
 import { idAt } from '../../crdt/text/id-range.ts';
 import type { TextChange, TextOp } from '../../crdt/text/messages.ts';
-import { passagesOf, type Passage } from '../../crdt/text/passages.ts';
 import { RecentHistory, type PastText } from '../../crdt/text/recent-history.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import { changesOf, type ComparedStretch } from '../../crdt/text/versions.ts';
@@ -162,14 +161,15 @@ export class TextTimeline {
     return this.#history.deletedWith(id);
   }
 
-  /** What differs between two versions, each given by a number of moments or by itself. */
-  passages(...ends: readonly [number | TextVersion, number | TextVersion]): Passage[] {
-    const compared = this.#history.compare(
-      ends.map(end => (typeof end === 'number' ? this.#versionAt(end) : end)),
-    );
-    return passagesOf(
-      compared.map(({ id, text, shownIn: [was = false, is = false] }) => ({ id, text, was, is })),
-    );
+  /** Compares two versions, each given by a number of moments or by itself. */
+  compare(...ends: readonly [number | TextVersion, number | TextVersion]): readonly ComparedStretch[] {
+    return this.#history.compare(ends.map(end => (typeof end === 'number' ? this.#versionAt(end) : end)));
+  }
+
+  /** The moment that wrote an operation. Undefined if it is older. */
+  momentOf({ replicaId, counter }: OpId): Moment | undefined {
+    if (counter < this.#history.startOf(replicaId)) return undefined;
+    return this.moments().find(({ name, end }) => name === replicaId && counter < end);
   }
 
   /** In text order, all that is shown or that its moments have deleted. */

@@ -1,8 +1,7 @@
 /** Reads from the log what unseen batches have changed in a document. Older history costs nothing. */
 import type { DocumentId, ReplicaId } from '../../base/ids.ts';
 import { keyOf } from '../../base/values.ts';
-import type { KnownText } from '../../crdt/text/deleted-text.ts';
-import { passagesOf, textOfPieces, type Passage, type Stretch } from '../../crdt/text/passages.ts';
+import type { OpId } from '../../crdt/context.ts';
 import { TextTimeline, type Moment } from '../../replica/documents/text-timeline.ts';
 import type { LogReader } from '../../space/reading/log-reader.ts';
 import { readBatches, readTimeline } from '../../space/reading/read-timeline.ts';
@@ -15,6 +14,9 @@ import { noteIdOf } from '../../replica/documents/note-id.ts';
 import { nodeOfNote } from '../model/notes.ts';
 import { nodeOf } from '../model/edits.ts';
 import type { Span } from './unseen-spans.ts';
+import { pageChangesOf, type PageChange } from './pages/page-changes.ts';
+import type { Stretch } from './pages/states.ts';
+import type { Value } from '../../crdt/value.ts';
 
 /** What the person wrote while apart stands before the unseen batches, and may have deleted the same words. */
 const ownBatchesMax = 2048;
@@ -24,6 +26,8 @@ export type Authored = Pick<Moment, 'replicaId' | 'wallMs'>;
 export interface Fact extends Authored, Omit<SingleChange, 'subject'> {
   /** The card, column, answer or slot that it is about. */
   readonly key: string | undefined;
+  /** Of a renaming, if it is known. */
+  readonly formerTitle?: Value | undefined;
 }
 
 function factsIn(batch: Batch, { replica }: LogReader, layout: SpaceLayout, documentId: DocumentId): Fact[] {
@@ -87,6 +91,29 @@ export async function readFacts(
   return netOf(facts);
 }
 
+const titleSetBy = ({ detail }: Fact): Value | undefined =>
+  detail?.type === 'set' && detail.field === 'title' ? detail.value : undefined;
+
+/** Adds to each renaming the title that was last seen. Only for these is the document's older history read. */
+export async function withFormerTitles(
+  reader: LogReader,
+  layout: SpaceLayout,
+  documentId: DocumentId,
+  spans: readonly Span[],
+  facts: readonly Fact[],
+): Promise<readonly Fact[]> {
+  if (facts.every(fact => titleSetBy(fact) === undefined)) return facts;
+  const titles = new Map<string | undefined, Value>();
+  for await (const some of reader.stream(0, unseenIn(reader, spans).from, documentId))
+    for (const fact of some.flatMap(({ batch }) => factsIn(batch, reader, layout, documentId))) {
+      const title = titleSetBy(fact);
+      if (title !== undefined) titles.set(fact.key, title);
+    }
+  return facts.map(fact =>
+    titleSetBy(fact) === undefined ? fact : { ...fact, formerTitle: titles.get(fact.key) },
+  );
+}
+
 /** All that happened to a card, oldest first. What one person did to one field in a row is one fact. */
 export async function readCardHistory(
   reader: LogReader,
@@ -119,14 +146,14 @@ function unseenIn(reader: LogReader, spans: readonly Span[]) {
   };
 }
 
-/** The passages that lead from the text last seen to the present one, but for repairs that change no word. */
-export async function readPassages(
+/** The changes that lead from the text last seen to the present one, but for repairs that change no word. */
+export async function readPageChanges(
   reader: LogReader,
   documentId: DocumentId,
   spans: readonly Span[],
-): Promise<Passage<Authored>[]> {
+): Promise<PageChange<Authored>[]> {
   const batches = unseenIn(reader, spans);
-  return passagesIn(
+  return changesOfPage(
     await readTimeline(reader, documentId, Math.max(0, batches.from - ownBatchesMax)),
     batches,
   );
@@ -137,52 +164,64 @@ export async function readAdditions(
   reader: LogReader,
   documentId: DocumentId,
   spans: readonly Span[],
-): Promise<Passage<Authored>[]> {
+): Promise<PageChange<Authored>[]> {
   const { replica } = reader;
   const batches = unseenIn(reader, spans);
   const timeline = new TextTimeline(replica.text(documentId), documentId, replica, batches.from);
   await readBatches(reader, timeline);
-  return passagesIn(timeline, batches).flatMap(({ at, added, causes }) =>
-    added.length === 0 ? [] : { at, added, causes, removed: [] },
-  );
-}
-
-function passagesIn(
-  timeline: TextTimeline,
-  { unseen, from }: ReturnType<typeof unseenIn>,
-): Passage<Authored>[] {
-  const isUnseen = (moment: Moment | undefined): boolean =>
-    moment !== undefined && (moment.isAutomatic ? moment.at >= from : unseen.has(moment.at));
-  const passages = passagesOf(
-    Array.from(timeline.edited(), ({ id, text, writtenIn, deletedIn }): Stretch<Moment> => {
-      const is = deletedIn.length === 0;
-      const was = !isUnseen(writtenIn) && deletedIn.every(isUnseen);
-      return { id, text, was, is, cause: is ? writtenIn : deletedIn[0] };
-    }),
-  );
-  // What a repair has changed, it has changed because of their edits.
-  const last = timeline.moments().findLast(({ at, isAutomatic }) => unseen.has(at) && isAutomatic !== true);
-  return withoutRepairs(passages).map(passage => {
-    const causes = passage.causes.filter(({ isAutomatic }) => isAutomatic !== true);
-    return { ...passage, causes: causes.length > 0 || last === undefined ? causes : [last] };
+  return changesOfPage(timeline, batches).flatMap(change => {
+    const marks = change.marks.flatMap(mark =>
+      mark.added.length === 0 ? [] : { ...mark, removed: [], struck: '', edges: ['', ''] as const },
+    );
+    const kind = change.kind === 'replaced' ? 'wrote' : change.kind;
+    return marks.length === 0 || kind.startsWith('deleted')
+      ? []
+      : { ...change, kind, removed: '', passages: [], marks };
   });
 }
 
-const wordsIn = (pieces: readonly KnownText[]): string =>
-  textOfPieces(pieces).replace(/[\s\p{P}\p{S}]/gu, '');
+/** New words replace deleted ones if the same person wrote them within this time. */
+const replacingMs = 60_000;
 
-/** Leaves out what repairs alone have done, if they changed only spaces and marks, or moved words that were seen. */
-function withoutRepairs(passages: readonly Passage<Moment>[]): Passage<Moment>[] {
-  const repairs = new Set(passages.filter(({ causes }) => causes.every(({ isAutomatic }) => isAutomatic)));
-  const taken = new Set([...repairs].map(({ removed }) => wordsIn(removed))).add('');
-  const put = new Set([...repairs].map(({ added }) => wordsIn(added))).add('');
-  const changesNoWord = ({ removed, added }: Passage): boolean =>
-    put.has(wordsIn(removed)) && taken.has(wordsIn(added));
-  return passages.filter(passage => !repairs.has(passage) || !changesNoWord(passage));
+const areTogether = (removal: Moment, addition: Moment): boolean =>
+  removal.isAutomatic === true ||
+  addition.isAutomatic === true ||
+  (removal.replicaId === addition.replicaId && Math.abs(removal.wallMs - addition.wallMs) < replacingMs);
+
+function changesOfPage(
+  timeline: TextTimeline,
+  { unseen, from }: ReturnType<typeof unseenIn>,
+): PageChange<Authored>[] {
+  const isUnseen = (moment: Moment | undefined): boolean =>
+    moment !== undefined && (moment.isAutomatic ? moment.at >= from : unseen.has(moment.at));
+  const stretches = Array.from(timeline.edited(), ({ id, text, writtenIn, deletedIn }): Stretch<Moment> => {
+    const is = deletedIn.length === 0;
+    const was = !isUnseen(writtenIn) && deletedIn.every(isUnseen);
+    return { id, text, was, is, cause: is ? writtenIn : deletedIn[0] };
+  });
+  const causeOfNew = (id: OpId): Moment | undefined => {
+    const moment = timeline.momentOf(id);
+    return isUnseen(moment) ? moment : undefined;
+  };
+  // What a repair has changed, it has changed because of their edits.
+  const last = timeline.moments().findLast(({ at, isAutomatic }) => unseen.has(at) && isAutomatic !== true);
+  return withoutRepairs(pageChangesOf(timeline.text, stretches, { areTogether, causeOfNew })).map(change => {
+    const causes = change.causes.filter(({ isAutomatic }) => isAutomatic !== true);
+    return { ...change, causes: causes.length > 0 || last === undefined ? causes : [last] };
+  });
 }
 
-export const idsOf = (pieces: readonly KnownText[]) =>
-  pieces.map(({ id, text }) => ({ target: id, length: text.length }));
+const wordsIn = (text: string): string => text.replace(/[\s\p{P}\p{S}]/gu, '');
+
+/** Leaves out what repairs alone have done, if they changed only spaces and marks, or moved words that were seen. */
+function withoutRepairs(changes: readonly PageChange<Moment>[]): PageChange<Moment>[] {
+  const repairs = new Set(changes.filter(({ causes }) => causes.every(({ isAutomatic }) => isAutomatic)));
+  const taken = new Set([...repairs].map(({ removed }) => wordsIn(removed))).add('');
+  const put = new Set([...repairs].map(({ added }) => wordsIn(added))).add('');
+  const changesNoWord = ({ kind, removed, added }: PageChange): boolean =>
+    kind === 'moved' || (put.has(wordsIn(removed)) && taken.has(wordsIn(added)));
+  return changes.filter(change => !repairs.has(change) || !changesNoWord(change));
+}
 
 export const authorsOf = (changes: readonly Authored[]): ReplicaId[] => [
   ...new Set(changes.map(({ replicaId }) => replicaId)),

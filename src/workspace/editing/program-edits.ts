@@ -16,6 +16,7 @@ import { linesIn, paired, type KnownLine } from './moved-lines.ts';
 import { changesMarks, editMarkdown, editTable, inOldText, mayTouchTable } from './tables.ts';
 import type { TextSpan } from '../../space/codemirror/composition.ts';
 import { labelMovedTables } from '../merge/tables/moved-tables.ts';
+import { HeadingLinks, mayHaveHeading, type HeadingSession } from '../model/heading-links.ts';
 
 const headingsOf = ([head]: readonly TableLine[]): string[] => textsIn(head?.text ?? '');
 
@@ -169,5 +170,36 @@ export function writeWithStructure(
     ].includes(true);
     editRows(transaction, isRearranged ? diffText(text.toString(), wanted) : changes);
   });
+  return true;
+}
+
+/** A heading is looked for this far from a change. */
+const headingUnitsMax = 300;
+
+/** The same, and links go on leading to the headings that the changes reword, move or repeat. */
+export function writeKeepingLinks(
+  session: HeadingSession,
+  page: TextSession,
+  changes: readonly TextChange[],
+): boolean {
+  const text = page.crdt();
+  const touchesHeading = inOldText(changes).some(({ from, to, insert }) => {
+    const before = text
+      .slice(Math.max(0, from - headingUnitsMax), from)
+      .split('\n')
+      .at(-1);
+    const after = text
+      .slice(to, to + headingUnitsMax)
+      .split('\n', 2)
+      .join('\n');
+    return [text.slice(from, to), insert].some(middle => mayHaveHeading(`${before ?? ''}${middle}${after}`));
+  });
+  if (!touchesHeading) return writeWithStructure(page, changes);
+  const headings = new HeadingLinks(session, page.documentId).all();
+  if (!writeWithStructure(page, changes))
+    page.transact(transaction => {
+      for (const { from, to, insert } of changes) transaction.replace(from, to, insert);
+    });
+  new HeadingLinks(session, page.documentId).keep(headings);
   return true;
 }

@@ -11,6 +11,9 @@ import { addressOfTarget, parseAddress } from '../text/address.ts';
 import { slugOf } from '../text/headings.ts';
 import { inlineLinksIn } from '../text/inline-links.ts';
 import { shownInline } from '../text/shown-text.ts';
+import { formerCardsOf } from '../model/card-moves.ts';
+import { nodeOf } from '../model/edits.ts';
+import { keyOf } from '../../base/values.ts';
 
 export interface Renaming {
   readonly documentId: DocumentId;
@@ -32,10 +35,25 @@ export const aliasesOf = (
 ): string[] =>
   key === undefined ? [] : [slugOf(before), ...formerKeysOf(session.valuesOf(documentId).document, key)];
 
+/** The same renaming for each card that the renamed one has been, since links keep the address that it had there. */
+function formerRenamings(
+  session: Pick<LinkingSession, 'catalogue'>,
+  { documentId, key, before, after }: Renaming,
+): Renaming[] {
+  const id = nodeOf(key);
+  return (id ? formerCardsOf(session.catalogue.document, { documentId, id }) : []).map(card => ({
+    documentId: card.documentId,
+    isTarget: part => part === keyOf(card.id),
+    before,
+    after,
+  }));
+}
+
 /** `linking`: for a caller that knows them without a scan. */
 export function relabel(session: LinkingSession, renaming: Renaming, linking?: readonly LinkingText[]): void {
   const { documentId, key, isTarget = part => part === (key ?? ''), before, after } = renaming;
   if (before === after || before === '') return;
+  for (const former of formerRenamings(session, renaming)) relabel(session, former);
   const aliases = aliasesOf(session, renaming);
   const texts = linking ?? linkingTexts(session, documentId);
   // An imported note is in no text yet.

@@ -27,11 +27,12 @@ import {
 /** The card itself or, after any number of moves, its copy. Undefined if neither is on a board. */
 export function followMoves(session: NoteSession<NoteText>, card: CardRef): CardRef | undefined {
   const reached = new Map([[nameOf(card), card]]);
+  let moves: CardMove[] | undefined;
   // The loop also visits what it adds.
   for (const [name, one] of reached) {
     if (isLive(treeOf(session, one), one.id)) return one;
-    for (const { from, to } of readMoves(session.catalogue.document))
-      if (nameOf(from) === name) reached.set(nameOf(to), to);
+    moves ??= readMoves(session.catalogue.document);
+    for (const { from, to } of moves) if (nameOf(from) === name) reached.set(nameOf(to), to);
   }
   return undefined;
 }

@@ -107,6 +107,21 @@ export function moveCardToBoard(
   return { documentId, id: copy };
 }
 
+/** Links that name `alias`, which is no node of the board, lead to `card` as if it had moved from there. */
+export function recordAlias(catalogue: Document, board: DocumentId, alias: OpId, card: OpId): void {
+  recordsOf(catalogue).add([board, keyOf(alias), 0, board, keyOf(card), '']);
+}
+
+/** The cards that this one has been, on other boards or as an alias. */
+export function formerCardsOf(catalogue: Document, card: CardRef): CardRef[] {
+  const sources = Map.groupBy(readMoves(catalogue), ({ to }) => nameOf(to));
+  const reached = new Map([[nameOf(card), card]]);
+  // The loop also visits what it adds.
+  for (const name of reached.keys())
+    for (const { from } of sources.get(name) ?? []) reached.set(nameOf(from), from);
+  return [...reached.values()].slice(1);
+}
+
 export function supersede(session: Session, card: CardRef, board: DocumentId, by: PersonRef): void {
   session.valuesOf(card.documentId).transact(document => {
     const tree = document.tree(boardTree);

@@ -18,3 +18,9 @@ export function parseAddress(address: string): LinkTarget | undefined {
 
 export const addressOfTarget = ({ documentId, part }: LinkTarget): string =>
   (documentId === undefined ? '' : `peerloom:${documentId}`) + (part === '' ? '' : `#${part}`);
+
+/** The links that `[[` writes into a comment, which is otherwise plain text: the label, the document and the part. */
+export const commentLinks = /\[((?:\\.|[^[\]\\\n])*)\]\(peerloom:([0-9a-f]{32})(?:#([^()\s]*))?\)/g;
+
+export const withLinksAsLabels = (comment: string): string =>
+  comment.replace(commentLinks, (_link, label: string) => label.replace(/\\(.)/g, '$1'));

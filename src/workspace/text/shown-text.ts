@@ -20,6 +20,7 @@ import { letterOf } from './syntax/entities.ts';
 import { footnoteName } from './syntax/footnotes.ts';
 import { definitionsOf, targetOf } from './syntax/link-targets.ts';
 import { inlineSign, markdownParser } from './syntax/parser.ts';
+import { calloutOf } from './callouts.ts';
 
 /**
  * What the page displays beyond its Markdown: the order of moved table rows and columns, and competing
@@ -153,8 +154,17 @@ class Reader {
           this.#hide(node, footnoteName(written), 'drawn');
         break;
       case 'URL':
-      case 'Formula':
         this.#verbatim(node, [node]);
+        break;
+      case 'Formula':
+        // Its lines, without the marks of a quote around it.
+        this.#verbatim(
+          node,
+          [...written.matchAll(/(?<=^|\n)(?: *> ?)*([^\n]*\n?)/g)].map(({ index, 0: all, 1: line = '' }) => ({
+            from: from + index + all.length - line.length,
+            to: from + index + all.length,
+          })),
+        );
         break;
       case 'Autolink':
         this.#verbatim(node, safeHref(written.slice(1, -1)) === undefined ? [node] : node.getChildren('URL'));
@@ -168,7 +178,8 @@ class Reader {
         break;
       case 'Link':
       case 'Image':
-        this.#link(node, depth);
+        if (this.#beginsCallout(node)) this.#hide(this.#extended(node, /^[ \r]*\n?/));
+        else this.#link(node, depth);
         break;
       case 'Table':
         this.#table(node, [...node.getChildren('TableHeader'), ...node.getChildren('TableRow')], depth);
@@ -211,6 +222,15 @@ class Reader {
       }
       this.#node(item, depth + 1);
     }
+  }
+
+  /** The page draws a title in place of `[!NOTE]`. */
+  #beginsCallout({ from, parent }: SyntaxNode): boolean {
+    const quote = parent?.parent;
+    if (quote?.name !== 'Blockquote' || from > quote.from + 8) return false;
+    return (
+      calloutOf(this.#slice(quote.from, Math.min(quote.to, quote.from + 24)))?.from === from - quote.from
+    );
   }
 
   #link(node: SyntaxNode, depth: number): void {

@@ -30,6 +30,7 @@ import { strings } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { addComment } from '../../../workspace/model/card-comments.ts';
 import type { Edit } from '../../../workspace/model/edits.ts';
+import { withLinksAsLabels } from '../../../workspace/text/address.ts';
 
 export { items } from './items.ts';
 
@@ -85,6 +86,7 @@ export function asJson(session: ContentSession, documentId: DocumentId): Readonl
   const columns = boardOf(session, documentId).columns.map(column => ({
     title: column.title,
     cards: column.cards.map(card => ({
+      key: card.key,
       title: card.title,
       note: card.note,
       tags: card.tags,
@@ -111,7 +113,9 @@ export function partsOf(session: ContentSession, documentId: DocumentId): Part[]
       text: [
         card.title,
         ...searchable<Card>(shownFields(cardFields), { ...card, note: shownText(card.note).text }),
-      ].join(' · '),
+      ]
+        .map(withLinksAsLabels)
+        .join(' · '),
     })),
   ]);
 }

@@ -9,9 +9,10 @@
 import { defaultHandlers, toMdast, type Handle } from 'hast-util-to-mdast';
 import { safeHref } from '../../../workspace/export/safe-href.ts';
 import { groupsOf, isTypewritten, shape } from './foreign-tree.ts';
-import { styleOf, treeOf } from './html-tree.ts';
+import { classesOf, styleOf, treeOf } from './html-tree.ts';
 import { writeMarkdown, type Image, type Node } from './write-markdown.ts';
 import { unnamedPicture } from './strings.ts';
+import { anchorsIn } from './anchors.ts';
 
 /** A picture as the HTML names it: `data:`, `https:`, `file:`, or a path beside the file. */
 export interface NamedPicture {
@@ -33,13 +34,15 @@ export interface FromHtml {
   readonly linked: number;
   /** Pictures that are neither here nor on the web. Their alt text is in the text. */
   readonly missing: number;
+  /** By the ids of its elements, the slugs of their headings. */
+  readonly anchors: Readonly<Record<string, string>>;
 }
 
 type State = Parameters<Handle>[0];
 type Found = ReturnType<State['all']>;
 const all: Handle = (state, node) => state.all(node);
 
-const phrasing = new Set('text strong emphasis delete inlineCode link image break'.split(' '));
+const phrasing = new Set('text strong emphasis delete inlineCode link image break html'.split(' '));
 const wrapped = (type: 'strong' | 'emphasis' | 'delete', children: Found): Found =>
   children.length > 0 && children.every(child => phrasing.has(child.type))
     ? [{ type, children: children as never }]
@@ -50,6 +53,9 @@ const wrapped = (type: 'strong' | 'emphasis' | 'delete', children: Found): Found
  * cancels.
  */
 const styled: Handle = (state, node) => {
+  // A formula of our own export has its source.
+  const { dataTex } = node.properties;
+  if (typeof dataTex === 'string' && /^\$[^]+\$$/.test(dataTex)) return { type: 'html', value: dataTex };
   if (isTypewritten(node) && textIn(node).trim() !== '') return defaultHandlers.code(state, node);
   let children = state.all(node);
   if ((styleOf(node, 'text-decoration') + styleOf(node, 'text-decoration-line')).includes('line-through'))
@@ -73,10 +79,10 @@ const bold = unless('font-weight', /^(?:normal|[1-5]00)/, (state, node) =>
 const italic = unless('font-style', /^normal/, (state, node) => wrapped('emphasis', state.all(node)));
 
 const link =
-  (isKept: (address: string) => boolean): Handle =>
+  (kept: (address: string) => string | undefined): Handle =>
   (state, node) => {
     const address = withoutDetour(node.properties.href ?? '');
-    const href = isKept(address) ? address : safeHref(address);
+    const href = kept(address) ?? safeHref(address);
     const children = state.all(node);
     const isInline = children.every(child => phrasing.has(child.type) && child.type !== 'link');
     return href === undefined || !isInline
@@ -90,11 +96,28 @@ function withoutDetour(address: string): string {
   return new URL(address).searchParams.get('q') ?? address;
 }
 
+/** A callout of our own export has its kind as a class, and a title in the language of whoever exported it. */
+const quote: Handle = (state, node) => {
+  const quoted = defaultHandlers.blockquote(state, node);
+  const kind = classesOf(node).flatMap(
+    name => /^callout-(note|tip|important|warning|caution)$/.exec(name)?.[1] ?? [],
+  )[0];
+  if (kind === undefined) return quoted;
+  const marker = { type: 'html', value: `[!${kind.toUpperCase()}]` } as const;
+  const [, first, ...rest] = quoted.children;
+  if (first?.type === 'paragraph') first.children.unshift({ ...marker, value: `${marker.value}\n` });
+  return {
+    ...quoted,
+    children: [...(first?.type === 'paragraph' ? [] : [marker]), ...(first ? [first] : []), ...rest],
+  };
+};
+
 const marks: Record<string, Handle> = {
   b: bold,
   strong: bold,
   i: italic,
   em: italic,
+  blockquote: quote,
   span: styled,
   font: styled,
   // Markdown cannot express these, and emphasis would change their meaning. Only their text stays.
@@ -102,14 +125,21 @@ const marks: Record<string, Handle> = {
   mark: all,
 };
 
-/** `isKept`: a link to this address stays one, though it doesn't lead to the web. */
+/** `isKept`: a link to this address stays one, though it doesn't lead to the web. Only for a whole file, whose links to its own headings stay too. */
 export async function markdownFromHtml(
   html: string,
   take: TakePicture = () => Promise.resolve(undefined),
-  isKept: (address: string) => boolean = () => false,
+  isKept?: (address: string) => boolean,
 ): Promise<FromHtml> {
-  const handlers = { ...marks, a: link(isKept) };
   const tree = treeOf(html);
+  const anchors = anchorsIn(tree);
+  const kept = (address: string): string | undefined => {
+    const slug = address.startsWith('#')
+      ? anchors.get(new URLSearchParams(`id=${address.slice(1)}`).get('id') ?? '')
+      : undefined;
+    return isKept && (slug === undefined ? (isKept(address) ? address : undefined) : `#${slug}`);
+  };
+  const handlers = { ...marks, a: link(kept) };
   shape(tree);
   const count = { linked: 0, missing: 0 };
   const parts: string[] = [];
@@ -121,7 +151,12 @@ export async function markdownFromHtml(
     isAllPlain &&= isPlain(page);
     parts.push(writeMarkdown(page));
   }
-  return { isPlain: isAllPlain, markdown: parts.filter(part => part !== '').join('\n\n'), ...count };
+  return {
+    isPlain: isAllPlain,
+    markdown: parts.filter(part => part !== '').join('\n\n'),
+    ...count,
+    anchors: Object.fromEntries(anchors),
+  };
 }
 
 const isPlain = (node: Node): boolean =>

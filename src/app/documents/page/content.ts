@@ -6,13 +6,14 @@ import { unticked } from '../../../workspace/text/unticked.ts';
 import { type Part } from '../search-parts.ts';
 import type { DocumentsSession } from '../../session/space-session.ts';
 import { copyMark } from './strings.ts';
+import { withCurrentParts } from '../../links/targets.ts';
 
 export function begin(): void {
   // A new page starts empty.
 }
 /** A page is named by its first line, so that line is marked as a copy, unless a word there would break its syntax. */
 export function copy(session: DocumentsSession, from: DocumentId, to: DocumentId): void {
-  const text = unticked(exportedMarkdown(session, from));
+  const text = unticked(withCurrentParts(session, from, exportedMarkdown(session, from)));
   const line = /\S[^\n]*/.exec(text);
   const end =
     line === null || /^(?:```|~~~|[-+*_]{3}|<|\$\$|\[.*\]:)|\|/.test(line[0])

@@ -82,7 +82,8 @@ export function escapesFor(doc: Text, typed: TextSpan, old: string): number[] {
 
 /** The offset of the backslash that goes, if `text` after `lead` completes a quote's shortcut. */
 export function shortcutEscape(lead: string, text: string): number | undefined {
-  const { length } = prefixOf(lead);
+  // A further line of an item has its margin before the sign.
+  const length = prefixOf(lead).length + lead.slice(prefixOf(lead).length).search(/[^ ]|$/);
   return text === ' ' && /^\\>+$/.test(lead.slice(length)) && marksOf(lead).heading + marksOf(lead).box === ''
     ? length
     : undefined;

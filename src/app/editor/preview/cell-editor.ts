@@ -35,6 +35,7 @@ import { changeOfField, CaretText, asCell, contentOfField, inOneCell, typedInCel
 import { caretCell, elementOfCell, ordersField, redrawAround } from './tables.ts';
 import { contentStrings } from '../content-strings.ts';
 import { isInputMethodKey } from '../../../ui/input-method.ts';
+import { tell } from '../../../ui/tell.ts';
 
 /** The scope of key bindings that also work in a cell. */
 export const cellKeys = 'cell';
@@ -352,6 +353,10 @@ class CellEditor {
     const { clipboardData: data } = event;
     const text = cleanText(data?.getData('text/plain') ?? '');
     event.preventDefault();
+    if (data !== null && data.files.length > 0 && text === '') {
+      tell(view.dom, 'remark-made', contentStrings.onlyTextInCell);
+      return;
+    }
     if (data === null || text === '') return;
     // A spreadsheet's single column has no tabs, but comes with a table in HTML.
     const isCells =
@@ -451,7 +456,8 @@ function editOf(
     return ({ doc }) => ({ selection: { anchor: key === 'End' ? doc.length : 0 }, scrollIntoView: true });
   }
   if (key === 'Escape') return leaveTable(true);
-  if (key === 'Enter') return step(table.columns, true);
+  // A phone has no Tab, and labels this key *next*.
+  if (key === 'Enter') return step(matchMedia('(pointer: coarse)').matches ? 1 : table.columns, true);
   if (key === 'Tab') return step(shiftKey ? -1 : 1, !shiftKey);
   if (!altKey || shiftKey) return undefined;
   return key === 'ArrowUp' ? moveRow(-1) : key === 'ArrowDown' ? moveRow(1) : undefined;

@@ -9,6 +9,7 @@ import { widgetRects } from '../../../space/codemirror/remote-cursors.ts';
 import { shownInline } from '../../../workspace/text/shown-text.ts';
 import { cellsIn, isDelimiterRow, cellIn, textOfCell, type Cell } from '../table-cells.ts';
 import { cellAt, drawnTables, elementOfCell, redrawAround } from './tables.ts';
+import { drawDeletedCells } from './deleted-cells.ts';
 
 export interface CellMark extends TextSpan {
   /** Changes when the mark looks different. */
@@ -112,6 +113,7 @@ export function drawCellMarks(view: EditorView): void {
       mark.draw(wrapper);
     }
   }
+  drawDeletedCells(view);
 }
 
 const othersCarets = widgetRects.of((view, range) => {

@@ -33,7 +33,7 @@ import { imageArrived, imageOf } from './images.ts';
 import { touchedRanges } from './touch.ts';
 import { contentStrings } from '../content-strings.ts';
 import { parseAddress } from '../../../workspace/text/address.ts';
-import { calloutOf } from '../../technical/callouts.ts';
+import { calloutOf } from '../../../workspace/text/callouts.ts';
 import { calloutTitles } from '../../technical/strings.ts';
 import { formulaElement } from '../../technical/formula.ts';
 

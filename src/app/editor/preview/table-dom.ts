@@ -108,6 +108,7 @@ export class TableDom {
 
   /** `caret`: the cell that the open field, if there is one, belongs to in this text. */
   draw(text: string, { columns, order }: Table, caret?: Cell): void {
+    for (const ghost of this.#table.querySelectorAll('[data-ghost]')) ghost.remove();
     const [head = '', delimiter = '', ...body] = orderedRows(text.split('\n'), order?.rows ?? []);
     const stored = Array.from({ length: columns }, (_, column) => order?.columns[column] ?? column);
     const dir = runsRightToLeft(text) ? 'rtl' : 'ltr';

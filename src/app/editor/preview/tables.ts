@@ -12,6 +12,7 @@ import {
   Prec,
   RangeSet,
   StateField,
+  Text,
   Transaction,
   type Extension,
   type Range,
@@ -39,6 +40,7 @@ import { TableDom } from './table-dom.ts';
 import { touchedRanges } from './touch.ts';
 import { contentStrings } from '../content-strings.ts';
 import { hrefOfTargets } from '../links.ts';
+import { pinTableHeads } from './table-heads.ts';
 
 /** A larger table is shown as its text, because all of a drawn one is laid out. */
 const unitsMax = 60_000;
@@ -96,8 +98,10 @@ class TableWidget extends WidgetType {
     doms.get(box)?.draw(this.#text, this.#table, this.#caret);
     return true;
   }
-  override coordsAt(box: HTMLElement): DOMRect | null {
-    return box.querySelector('[data-open]')?.getBoundingClientRect() ?? null;
+  override coordsAt(box: HTMLElement, offset: number): DOMRect | null {
+    const doc = Text.of(this.#text.split('\n'));
+    const { row, column } = cellIn(doc, { ...this.#table, from: 0 }, Math.min(offset, doc.length));
+    return box.querySelector('table')?.rows[row]?.cells[column]?.getBoundingClientRect() ?? null;
   }
   override ignoreEvent(): boolean {
     return true;
@@ -297,4 +301,10 @@ const keys = Prec.high(
   ]),
 );
 
-export const tables: Extension = [ordersField, field, keys];
+const heads = EditorView.domEventObservers({
+  scroll(_event, { state, scrollDOM, contentDOM }) {
+    if (drawnTables(state).length > 0) pinTableHeads(scrollDOM, contentDOM);
+  },
+});
+
+export const tables: Extension = [ordersField, field, keys, heads];

@@ -93,7 +93,15 @@ export const previewTheme = EditorView.theme({
     wordBreak: 'normal',
     overflowWrap: 'break-word',
   },
-  '.md-table-box th, .md-table-box td': {
+  '.md-table-box [role=row]': { display: 'table-row' },
+  '.md-table-box [role=cell]': {
+    display: 'table-cell',
+    background: 'color-mix(in oklch, var(--broken) 7%, transparent)',
+  },
+  // Collapsed borders stay behind.
+  '.md-table-box [data-pinned]': { position: 'relative', zIndex: '1', background: 'var(--sheet)' },
+  '.md-table-box [data-pinned] th': { boxShadow: '0 1px var(--line-control), 0 -1px var(--sheet)' },
+  '.md-table-box th, .md-table-box td, .md-table-box [role=cell]': {
     minWidth: '88px',
     maxWidth: '320px',
     height: '36px',
@@ -102,7 +110,7 @@ export const previewTheme = EditorView.theme({
     textAlign: 'left',
     verticalAlign: 'top',
   },
-  '.md-table-box tr > * > span': { display: 'contents' },
+  '.md-table-box :is(th, td) > span': { display: 'contents' },
   '.md-table-box [data-open]': { position: 'relative' },
   // Below the field, a copy of its text gives the cell its height and carries its marks.
   '.md-table-box [data-open] > span': { visibility: 'hidden', whiteSpace: 'pre-wrap' },

@@ -9,6 +9,7 @@ import { ownMarkdown } from './copy.ts';
 import { asItems, fitted, fittedInTable, hasBlockAtEdge } from './fitted.ts';
 import { isInCode, isWithin } from './surroundings.ts';
 import { marksOf } from '../../../workspace/text/line-marks.ts';
+import { codeMargin } from '../block-keys.ts';
 
 /** The last keystroke asked for plain text. Not every browser takes the formatting away then. */
 let isPlainKey = false;
@@ -51,7 +52,8 @@ export function markdownOfPaste(state: EditorState, data: DataTransfer): string 
   const own = isPlainKey ? undefined : ownMarkdown(data);
   // Text at a fence goes beside the block, and several lines end a span of code.
   const isInSpan = !text.includes('\n') && !isWithin(state, ['FencedCode']);
-  if (isInCode(state) && (isInSpan || isVerbatim(state, state.selection.main))) return text;
+  if (isInCode(state) && (isInSpan || isVerbatim(state, state.selection.main)))
+    return text.replaceAll('\n', `\n${codeMargin(state, state.selection.main.from)}`);
   if (own !== undefined) return cleanText(own);
   return isPlainKey || data.types.includes('text/html')
     ? literalText(text, text.includes('\n') || beginsLine(state.doc, state.selection.main.from))

@@ -1,7 +1,8 @@
 /** One entry for each changed document: who, when, and the first changes. What's new and *Back together* show it. */
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { shorten } from '../../../base/shorten.ts';
-import { wordsOf, type Passage } from '../../../crdt/text/passages.ts';
+import type { PageChange } from '../../../workspace/changes/pages/page-changes.ts';
+import type { Authored } from '../../../workspace/changes/read-changes.ts';
 import { icons } from '../../../ui/all-icons.ts';
 import { whenOf } from '../../../ui/format.ts';
 import { tell } from '../../../ui/tell.ts';
@@ -10,7 +11,13 @@ import type { DocumentsView, ListedDocument } from '../../documents/documents-co
 import { newsOf } from '../news.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { shownExcerpt } from '../../../workspace/text/shown-text.ts';
-import { factSentence, latestMsOf, namesOf, quoted } from '../../documents/change-sentences.ts';
+import {
+  changeSentence,
+  factSentence,
+  latestMsOf,
+  namesOf,
+  quoted,
+} from '../../documents/change-sentences.ts';
 import { strings } from '../../documents/change-strings.ts';
 import { unseenOf } from './unseen-changes.ts';
 
@@ -33,15 +40,18 @@ export function changedIn(session: SpaceSession, { documents, removed }: Documen
 }
 
 /** With a little of its line on either side. */
-function excerptOf(text: string, passage: Passage): TemplateResult {
-  const { at, removed, added } = wordsOf(passage);
-  const end = at + added.length;
-  const hasBreak = (removed + added).includes('\n');
+function excerptOf(session: SpaceSession, text: string, change: PageChange<Authored>): TemplateResult {
+  const { kind, removed, added, marks } = change;
+  const [mark] = marks;
+  if (mark === undefined || (kind !== 'wrote' && kind !== 'deleted' && kind !== 'replaced'))
+    return html`<span dir="auto">${changeSentence(session, change)}</span>`;
+  const [at, end] = [mark.is.from - mark.within[0], mark.is.to + mark.within[1]];
+  const hasBreak = marks.length > 1 || (removed + added).includes('\n');
   const lineFrom = at === 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1;
   const lineTo = text.includes('\n', end) ? text.indexOf('\n', end) : text.length;
   const around = (from: number, to: number): string => {
     if (hasBreak || from >= to) return '';
-    const shown = shownExcerpt(text, { from, to }).trim();
+    const shown = shownExcerpt(text, { from, to }).trim().replaceAll('\t', ' · ');
     return `${text[from] === ' ' ? ' ' : ''}${shown}${shown !== '' && text[to - 1] === ' ' ? ' ' : ''}`;
   };
   const pieces = [
@@ -70,12 +80,12 @@ function entryOf(
   open: (one: ListedDocument) => void,
 ): TemplateResult {
   const { documentId, kind, shown } = document;
-  const { passages = [], facts = [] } = unseenOf(session).of(documentId) ?? {};
+  const { inText = [], facts = [] } = unseenOf(session).of(documentId) ?? {};
   const spans = newsOf(session).unseenIn(documentId);
-  const count = passages.length + facts.length;
+  const count = inText.length + facts.length;
   const causes =
     count > 0
-      ? [...passages.flatMap(passage => passage.causes), ...facts]
+      ? [...inText.flatMap(change => change.causes), ...facts]
       : spans.map(({ log, toMs }) => ({ replicaId: log, wallMs: toMs }));
   const names = namesOf(session, causes);
   const when = whenOf(latestMsOf(causes), Date.now());
@@ -97,9 +107,9 @@ function entryOf(
     action === 'created'
       ? [strings.createdBy(names), when, ...wordsIn(session, document)]
       : [names, when, ...(count === 0 ? [] : [strings.count(count)])];
-  const text = passages.length === 0 ? '' : session.pageOf(documentId).text();
+  const text = inText.length === 0 ? '' : session.pageOf(documentId).text();
   const first = [
-    ...passages.slice(0, changesShown).map(passage => excerptOf(text, passage)),
+    ...inText.slice(0, changesShown).map(change => excerptOf(session, text, change)),
     ...facts
       .slice(0, action === 'created' ? 0 : changesShown)
       .map(fact => html`<span dir="auto">${factSentence(session, documentId, fact)}</span>`),

@@ -6,7 +6,8 @@
 import type { DocumentId } from '../../../base/ids.ts';
 import { Listeners } from '../../../base/listeners.ts';
 import { isEqual } from '../../../base/sharing.ts';
-import { textOfPieces, type Passage } from '../../../crdt/text/passages.ts';
+import type { PageChange } from '../../../workspace/changes/pages/page-changes.ts';
+import { Places } from '../../../workspace/changes/pages/put-back.ts';
 import { UnreadableLog } from '../../../space/reading/log-reader.ts';
 import { whenIdle } from '../../../space/tab/when-idle.ts';
 import { SpaceLayout } from '../../../workspace/changes/space-layout.ts';
@@ -14,10 +15,10 @@ import { readCatalogue } from '../../../workspace/model/catalogue.ts';
 import { newsOf, type News } from '../news.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import {
-  idsOf,
   readAdditions,
   readFacts,
-  readPassages,
+  readPageChanges,
+  withFormerTitles,
   type Authored,
   type Fact,
 } from '../../../workspace/changes/read-changes.ts';
@@ -27,7 +28,7 @@ export interface DocumentChanges {
   /** What was read. */
   readonly spans: readonly Span[];
   /** Of a page that is not new, in the order of its text. */
-  readonly passages: readonly Passage<Authored>[];
+  readonly inText: readonly PageChange<Authored>[];
   /** Everything else. */
   readonly facts: readonly Fact[];
 }
@@ -81,7 +82,7 @@ export class UnseenChanges {
         this.#readSoon(0);
       }),
       this.#session.subscribeDocuments(id => {
-        if (this.of(id)?.passages.length) this.#edited.add(id);
+        if (this.of(id)?.inText.length) this.#edited.add(id);
         if (this.#edited.has(id)) this.#readSoon(readAgainMs);
       }),
     ];
@@ -128,8 +129,8 @@ export class UnseenChanges {
       throw error;
     });
     // Without details it is still listed as changed.
-    this.#read.set(documentId, changes ?? { spans, passages: [], facts: [] });
-    if (spans.length > 0 && changes?.passages.length === 0 && changes.facts.length === 0)
+    this.#read.set(documentId, changes ?? { spans, inText: [], facts: [] });
+    if (spans.length > 0 && changes?.inText.length === 0 && changes.facts.length === 0)
       this.#news.see(documentId, spans);
     this.#subscribers.notify();
   }
@@ -137,25 +138,23 @@ export class UnseenChanges {
   async #changesIn(documentId: DocumentId, spans: readonly Span[]): Promise<DocumentChanges> {
     const session = this.#session;
     const reader = await session.readLog();
-    const facts = await readFacts(
-      reader,
-      new SpaceLayout(reader.replica, session.spaceId),
-      documentId,
-      spans,
-    );
+    const layout = new SpaceLayout(reader.replica, session.spaceId);
+    const read = await readFacts(reader, layout, documentId, spans);
+    // A reader is shown nothing that was deleted.
+    const facts = session.isReader ? read : await withFormerTitles(reader, layout, documentId, spans, read);
     const others = facts.filter(({ detail }) => detail?.type !== 'text');
-    if (others.length === facts.length) return { spans, passages: [], facts };
+    if (others.length === facts.length) return { spans, inText: [], facts };
     if (session.isReader) {
-      const passages = await readAdditions(reader, documentId, spans);
+      const inText = await readAdditions(reader, documentId, spans);
       // A page that only lost words is still listed.
-      return { spans, passages, facts: passages.length === 0 ? facts : others };
+      return { spans, inText, facts: inText.length === 0 ? facts : others };
     }
-    const page = session.pageOf(documentId);
-    const isPutBack = ({ removed, added }: Passage): boolean =>
-      added.length === 0 &&
-      page.shownPositions(idsOf(removed)).reduce((sum, { from, to }) => sum + to - from, 0) >=
-        textOfPieces(removed).length;
-    const passages = await readPassages(reader, documentId, spans);
-    return { spans, passages: passages.filter(passage => !isPutBack(passage)), facts: others };
+    const inText = await readPageChanges(reader, documentId, spans);
+    const places = new Places(session.pageOf(documentId).crdt());
+    const isPutBack = (change: PageChange): boolean =>
+      change.passages.length > 0 &&
+      change.passages.every(({ added }) => added.length === 0) &&
+      !places.canPutBack(change);
+    return { spans, inText: inText.filter(passage => !isPutBack(passage)), facts: others };
   }
 }

@@ -2,10 +2,16 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { catalogueIdOf, type DocumentId, type ReplicaId } from '../../../base/ids.ts';
 import { nobleCrypto } from '../../../base/crypto.ts';
-import { textOfPieces, wordsOf, type Passage } from '../../../crdt/text/passages.ts';
+import type { PageChange } from '../../../workspace/changes/pages/page-changes.ts';
+import { textOfPieces } from '../../../workspace/changes/pages/passages.ts';
 import type { Replica } from '../../../replica/replica.ts';
 import { LogReader } from '../../../space/reading/log-reader.ts';
-import { readCardHistory, readFacts, readPassages } from '../../../workspace/changes/read-changes.ts';
+import {
+  readCardHistory,
+  readFacts,
+  readPageChanges,
+  withFormerTitles,
+} from '../../../workspace/changes/read-changes.ts';
 import { SpaceLayout } from '../../../workspace/changes/space-layout.ts';
 import { addCard, addColumn, boardTree, moveCard, setCardValue } from '../../../workspace/model/board.ts';
 import { keyOf } from '../../../base/values.ts';
@@ -19,7 +25,7 @@ import { peer, status } from '../../testing/plain-status.ts';
 import { twoDevices } from '../../testing/two-devices.ts';
 import { News } from '../news.ts';
 import { LiveLogs, settleMs } from './live-logs.ts';
-import { putBack } from './put-back.ts';
+import { putBack } from '../../../workspace/changes/pages/put-back.ts';
 
 const [pageId, boardId] = ['a', 'b'].map(digit => digit.repeat(32)) as [DocumentId, DocumentId];
 
@@ -35,8 +41,11 @@ function returning(text: string) {
     return reloaded;
   };
   const see = (id = pageId): void => news().see(id, news().unseenIn(id));
-  const passages = () => readPassages(reader, pageId, news().unseenIn(pageId));
-  const told = async () => (await passages()).map(({ removed, added }) => [removed, added].map(textOfPieces));
+  const passages = () => readPageChanges(reader, pageId, news().unseenIn(pageId));
+  const told = async () =>
+    (await passages())
+      .flatMap(change => change.passages)
+      .map(({ removed, added }) => [removed, added].map(textOfPieces));
   news();
   anas.replace(0, 0, text);
   meet();
@@ -44,12 +53,13 @@ function returning(text: string) {
   return { ana, bo, anas, bos, meet, exchange, reader, news, see, passages, told };
 }
 
-const reverted = (text: string, passages: readonly Passage[]): string =>
-  passages.reduceRight(
-    (rest, { at, removed, added }) =>
-      rest.slice(0, at) + textOfPieces(removed) + rest.slice(at + textOfPieces(added).length),
-    text,
-  );
+const reverted = (text: string, changes: readonly PageChange[]): string =>
+  changes
+    .flatMap(({ passages }) => passages)
+    .reduceRight(
+      (rest, { is, removed }) => rest.slice(0, is.from) + textOfPieces(removed) + rest.slice(is.to),
+      text,
+    );
 
 test('after any edits, partitions and reloads, the passages lead from the text last seen to the present one', async () => {
   const edit = fc.record({
@@ -133,7 +143,7 @@ test('Put back restores one passage, and leaves later work alone', async () => {
     ['Two people go.\n', ''],
   ]);
   const [number, rule] = await passages();
-  expect(wordsOf(number!)).toEqual({ at: 5, removed: '30', added: '90' });
+  expect(number).toMatchObject({ kind: 'replaced', removed: '30', added: '90' });
   anas.replace(18, 18, ' Later.');
   meet();
   putBack(bos, rule!);
@@ -173,6 +183,13 @@ test('a board tells what happened to its cards, and a card its history', async (
     '“Antennas” was added',
     moved,
     isDone,
+  ]);
+
+  see(boardId);
+  edit(document => document.tree(boardTree).set(card, 'title', 'Masts'));
+  const renamed = await withFormerTitles(reader, layout(), boardId, news().unseenIn(boardId), await facts());
+  expect(renamed.map(fact => factSentence(bo, boardId, fact))).toEqual([
+    'The card “Antennas” was renamed to “Masts”',
   ]);
 
   catalogue.transact(document => removeDocument(document, boardId, { name: 'Ana', wallMs: 1 }));

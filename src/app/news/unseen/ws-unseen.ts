@@ -7,20 +7,19 @@ import { customElement, property, state } from 'lit/decorators.js';
 import type { EditorView } from '@codemirror/view';
 import { hasCards } from '../../../base/document-kinds.ts';
 import type { DocumentId } from '../../../base/ids.ts';
-import type { Passage } from '../../../crdt/text/passages.ts';
+import type { PageChange } from '../../../workspace/changes/pages/page-changes.ts';
 import { base } from '../../../ui/base.styles.ts';
 import { Following } from '../../../ui/following.ts';
 import { whenOf } from '../../../ui/format.ts';
-import { whenLoaded } from '../../chunks.ts';
+import { whenLoaded, type load } from '../../chunks.ts';
 import type { ListedDocument } from '../../documents/documents-controller.ts';
 import { newsOf } from '../news.ts';
 import type { DocumentElement } from '../../documents/kind.ts';
 import type { UnseenRanges } from './unseen-ranges.ts';
 import type { PageSession } from '../../session/document-session.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
-import type * as Marks from './page-marks.ts';
 import type { Authored, Fact } from '../../../workspace/changes/read-changes.ts';
-import { factSentence, namesOf, passageSentence } from '../../documents/change-sentences.ts';
+import { changeSentence, factSentence, namesOf } from '../../documents/change-sentences.ts';
 import { strings } from '../../documents/change-strings.ts';
 import { unseenOf, type DocumentChanges, type UnseenChanges } from './unseen-changes.ts';
 
@@ -32,8 +31,8 @@ interface ShownPage {
   focus(): void;
 }
 
-type Change = Passage<Authored> | Fact;
-const isPassage = (change: Change): change is Passage<Authored> => 'causes' in change;
+type Change = PageChange<Authored> | Fact;
+const isInText = (change: Change): change is PageChange<Authored> => 'causes' in change;
 
 @customElement('ws-unseen')
 export class WsUnseen extends LitElement {
@@ -79,7 +78,7 @@ export class WsUnseen extends LitElement {
   /** What the person has had on the screen. */
   #drawn: { readonly documentId: DocumentId; readonly changes: DocumentChanges } | undefined;
   #changes: readonly Change[] = [];
-  #marks: typeof Marks | undefined;
+  #marks: Awaited<ReturnType<typeof load.unseenMarks>> | undefined;
   #marked: readonly unknown[] = [];
   readonly #unseen = new Following<UnseenChanges>(this, unseen => {
     // An editor reports its first line when it opens, and then needs its marks.
@@ -96,7 +95,7 @@ export class WsUnseen extends LitElement {
     if (changed.has('document') && this.#drawn?.documentId !== shown?.documentId) this.#done();
     const changes = shown && unseenOf(session).of(shown.documentId);
     const isOnBoard = ({ key }: Fact): boolean => hasCards(shown?.kind) && key !== undefined;
-    this.#changes = changes === undefined ? [] : [...changes.passages, ...changes.facts.filter(isOnBoard)];
+    this.#changes = changes === undefined ? [] : [...changes.inText, ...changes.facts.filter(isOnBoard)];
     if (document.hidden) return;
     this.#drawn = shown && changes && { documentId: shown.documentId, changes };
     // What cannot be marked is seen by looking at the document.
@@ -106,21 +105,21 @@ export class WsUnseen extends LitElement {
   protected override updated(): void {
     this.toggleAttribute('shown', this.#changes.length > 0);
     this.screen()?.markUnseen?.(
-      new Set(this.#changes.flatMap(change => (isPassage(change) ? [] : (change.key ?? [])))),
+      new Set(this.#changes.flatMap(change => (isInText(change) ? [] : (change.key ?? [])))),
     );
     const shown = this.page();
-    const passages = this.#changes.filter(isPassage);
+    const inText = this.#changes.filter(isInText);
     if (shown?.page === undefined) return;
     const { view, page } = shown;
     if (this.#marks === undefined) {
-      if (passages.length > 0) void this.#loadMarks();
+      if (inText.length > 0) void this.#loadMarks();
       return;
     }
-    const marked = [shown, view, ...passages];
+    const marked = [shown, view, ...inText];
     if (marked.length === this.#marked.length && marked.every((one, at) => one === this.#marked[at])) return;
     this.#marked = marked;
-    shown.unseenAt = this.#marks.rangesOf(page, passages);
-    if (view !== undefined) this.#marks.markPage(view, this.session, page, passages);
+    shown.unseenAt = this.#marks.rangesOf(page, inText);
+    if (view !== undefined) this.#marks.markPage(view, this.session, page, inText);
   }
   async #loadMarks(): Promise<void> {
     this.#marks = await whenLoaded('unseenMarks');
@@ -140,12 +139,14 @@ export class WsUnseen extends LitElement {
     // The keyboard goes on from here, and a phone's stays closed.
     const button = this.renderRoot.querySelector<HTMLElement>('.next');
     if (change === undefined) return;
-    if (!isPassage(change)) {
+    if (!isInText(change)) {
       this.screen()?.reveal?.(change.key ?? '');
       button?.focus();
       return;
     }
-    const at = this.#marks?.placeOf(this.session.pageOf(shown.documentId), change).at ?? change.at;
+    const at =
+      (this.#marks?.rangesOf(this.session.pageOf(shown.documentId), [change])[0] ?? change.marks[0]?.is)
+        ?.from ?? 0;
     this.page()?.reveal(at, at);
     button?.focus();
   }
@@ -154,12 +155,12 @@ export class WsUnseen extends LitElement {
     const { session, at = 0 } = this;
     const count = this.#changes.length;
     if (current !== undefined) {
-      const what = isPassage(current)
-        ? passageSentence(session, current)
+      const what = isInText(current)
+        ? changeSentence(session, current)
         : `${factSentence(session, shown.documentId, current)} · ${namesOf(session, [current])}`;
       return strings.position(at + 1, count, what);
     }
-    const causes = this.#changes.flatMap(change => (isPassage(change) ? change.causes : change));
+    const causes = this.#changes.flatMap(change => (isInText(change) ? change.causes : change));
     const sinceMs = causes.reduce((least, { wallMs }) => Math.min(least, wallMs), Date.now());
     return strings.summary(
       count,
@@ -177,15 +178,17 @@ export class WsUnseen extends LitElement {
       this.#done();
       this.page()?.focus();
     };
-    const putBack = (passage: Passage): void => {
-      this.#marks?.putBack(this.session.pageOf(shown.documentId), passage);
+    const putBack = (change: PageChange): void => {
+      this.#marks?.putBack(this.session.pageOf(shown.documentId), change);
       this.renderRoot.querySelector<HTMLElement>('.next')?.focus();
       this.at = undefined;
     };
     return html`<section aria-label=${strings.bar}>
       <p aria-live="polite">${this.#sentence(shown, current)}</p>
       ${
-        current !== undefined && isPassage(current) && current.removed.length > 0
+        current !== undefined &&
+        isInText(current) &&
+        current.passages.some(({ removed }) => removed.length > 0)
           ? html`<button type="button" @click=${() => putBack(current)}>${strings.putBack}</button>`
           : nothing
       }

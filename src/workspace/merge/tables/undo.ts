@@ -24,6 +24,7 @@ import { includes, restoredAs } from '../characters.ts';
 export function cellByCell(text: Text, deleted: readonly KnownText[]): KnownText[] {
   const { byId } = labelsOf(text);
   return deleted.flatMap(known => {
+    if (known.place !== undefined && byId.size > 0 && known.text.includes('|')) return [known];
     const pieces: KnownText[] = [];
     let offset = 0;
     for (const part of known.text.split(/(?=\|)|(?=\n\|)|(?<=\|)(?=\n)/)) {
@@ -127,13 +128,25 @@ export function revertEdit(transaction: TextTransaction, which: 'undo' | 'redo')
   recordRestores(transaction);
 }
 
+/** As `TextTransaction.takeBack`, with the rules for tables. */
+export function takeBackIn(
+  transaction: TextTransaction,
+  edit: TextEdit,
+  isUndoable: boolean,
+): TextEdit | undefined {
+  const part = adjusted(transaction, edit);
+  const inverse = part && transaction.takeBack(part, isUndoable);
+  // A row comes back into its table, wherever that has moved.
+  let tables: LabelledTables | undefined;
+  recordRestores(transaction, table => (tables ??= new LabelledTables(transaction.text)).homeOf(table));
+  return inverse;
+}
+
 /** As `TextSession.revertEdit`. */
 export function takeBack(page: MergePage, edit: TextEdit, isUndoable: boolean): TextEdit | undefined {
   let inverse: TextEdit | undefined;
   page.transact(transaction => {
-    const part = adjusted(transaction, edit);
-    inverse = part && transaction.takeBack(part, isUndoable);
-    recordRestores(transaction);
+    inverse = takeBackIn(transaction, edit, isUndoable);
   });
   return inverse;
 }

@@ -192,6 +192,34 @@ class Follower {
     return { surplus: [...surplus], carries, emptied, chars };
   }
 
+  /**
+   * The repair for what others added to the end of a moved line, where the mover had begun another line that has moved
+   * with it. It may stand behind all of that one, whose extent its author never saw.
+   */
+  overflow(line: MovedLine, { edit, lines }: LoggedMove): Followed | undefined {
+    const sourcesOf = ({ chars }: MovedLine): Instance[] =>
+      chars.flatMap(({ source }) => (source ? this.#lineage.of(source) : []));
+    const [own] = sourcesOf(line);
+    const cut = own && deletionBy(own, edit);
+    if (own?.insertedBy === undefined || line === lines[0]) return undefined;
+    const chars = this.#charsIn(line.from).filter(
+      char => char.isShown && !char.source && !this.#claimed.has(char) && areConcurrent(char.insertedBy, cut),
+    );
+    const sawIt = after(chars[0]?.insertedBy);
+    const anchor = lines
+      .slice(0, chars.length === 0 ? 0 : lines.indexOf(line))
+      .flatMap(sourcesOf)
+      .findLast(({ insertedBy }) => insertedBy === undefined || sawIt(insertedBy));
+    if (anchor === undefined || !currentOf(anchor).isShown) return undefined;
+    for (const char of chars) this.#claimed.add(char);
+    return {
+      surplus: [],
+      carries: [{ chars, anchor: currentOf(anchor), side: 'line-end' }],
+      emptied: [],
+      chars,
+    };
+  }
+
   /** The repair for what others wrote into the empty lines between two lines that have moved together. */
   gap(above: MovedLine, below: MovedLine | undefined, { edit }: LoggedMove): Followed | undefined {
     const [start, end] = [above.from.end.id, below?.from.start.id];
@@ -318,7 +346,10 @@ export function followMoves(text: Text, edits: readonly Edit[]): Followed[] {
     for (const line of move.lines) add(follower.source(line, move, ({ family }) => families.has(family)));
   for (const { lines } of moves) for (const line of lines) add(follower.loser(line, line === lines[0]));
   for (const move of moves)
-    for (const [n, line] of move.lines.entries()) add(follower.gap(line, move.lines[n + 1], move));
+    for (const [n, line] of move.lines.entries()) {
+      add(follower.overflow(line, move));
+      add(follower.gap(line, move.lines[n + 1], move));
+    }
   for (const edit of restores)
     for (const pieces of lineage.restoredBy(edit))
       for (const sides of [pieces.map(copies => copies.flatMap(({ source }) => source ?? [])), pieces]) {

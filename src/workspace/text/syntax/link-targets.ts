@@ -32,7 +32,9 @@ export interface Definitions {
 
 const known = new WeakMap<Tree, Definitions>();
 
-/** Only those at the top level of the page: nobody writes them anywhere else. */
+const containers = /^(?:Document|Blockquote|ListItem|\w+List)$/;
+
+/** Also those in lists and quotes. */
 export function definitionsOf(tree: Tree, slice: Slice): Definitions {
   const before = known.get(tree);
   if (before !== undefined) return before;
@@ -40,7 +42,7 @@ export function definitionsOf(tree: Tree, slice: Slice): Definitions {
   const titles = new Map<string, string | undefined>();
   const footnotes = new Set<string>();
   const cursor = tree.cursor();
-  for (let isThere = cursor.firstChild(); isThere; isThere = cursor.nextSibling()) {
+  while (cursor.next(containers.test(cursor.name))) {
     if (cursor.name !== 'LinkReference' && cursor.name !== 'Footnote') continue;
     const { node } = cursor;
     const [label, url, mark] = ['LinkLabel', 'URL', 'FootnoteMark'].map(name => node.getChild(name));

@@ -3,7 +3,12 @@ import { isId, type ReplicaId } from '../../base/ids.ts';
 import { counterMax } from '../../base/limits.ts';
 import type { RelativePosition } from '../../crdt/text/messages.ts';
 import type { Value } from '../../crdt/value.ts';
-import type { TextAnchor } from './document-session.ts';
+
+/** A range of text that follows its first and last character through edits. */
+export interface TextAnchor {
+  readonly start: RelativePosition;
+  readonly end: RelativePosition;
+}
 
 /** `[replica, counter]` of a character; null beyond the ends of the text. */
 function valueOf({ id }: RelativePosition): Value {

@@ -73,7 +73,7 @@ export function repairLists({ chars, roles, familyOf, repair }: Merged): void {
   const survivors = new Set(staying(chars, repair).map(familyOf));
   /** Its sign, and its first letter that is still there. Either identifies an item in every view. */
   const namesOf = ({ stop, letters }: Item): unknown[] =>
-    [stop, letters.find(char => survivors.has(familyOf(char)))].flatMap(char =>
+    [stop, letters.find(char => char.text !== ' ' && survivors.has(familyOf(char)))].flatMap(char =>
       char ? [familyOf(char)] : [],
     );
   // A list that is under way in the first line of the weave has its start above.
@@ -107,6 +107,10 @@ export function repairLists({ chars, roles, familyOf, repair }: Merged): void {
       seen.filter(({ list }) => !cutLists.includes(list)),
       repair,
     );
+    // Where the start is not known, it may be the number that the item had further down.
+    const isNewStart = item.index === 0 && item.list.start > 1 && !seen.some(({ index }) => index === 0);
+    if (digits.length > 0 && isNewStart && digits.every(({ at }) => !repair.deleted.has(at)))
+      repair.rivals.push(...one.letters.slice(0, 1));
     open = [...open.slice(0, depth), { indent, inner: item.inner + indent - item.indent }];
   }
 }

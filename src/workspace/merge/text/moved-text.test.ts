@@ -440,3 +440,27 @@ test(
     expect((await runStory(openPeerloom, storyKinds.meetings(30_317))).damage).toEqual([]);
   },
 );
+
+test.for([
+  ['a line that was moved within it', 5_000_068],
+  ['words at the end of a line below which the mover began another', 5_000_098],
+  ['a new row in a table that was moved out of it', 5_100_246],
+  ['words in a line that the mover had deleted', 5_100_367],
+] as const)('[MERGE8] a moved section is not damaged by %s', { tags: 'rest' }, async ([, seed]) => {
+  expect((await runStory(openPeerloom, storyKinds.meetings(seed))).damage).toEqual([]);
+});
+
+test(
+  '[MERGE8] what is typed into an empty line of a section follows its move',
+  { tags: 'rest' },
+  async () => {
+    const turns = [
+      ...by(0, [
+        ['‸One\n\nTwo\n\n‸', '{cut}'],
+        ['‸Four', '{paste}'],
+      ]),
+      ...by(1, [['One\n‸', 'New']]),
+    ];
+    expect(await merged(turns, 'One\n\nTwo\n\nThree\n\nFour')).toBe('Three\n\nOne\nNew\nTwo\n\nFour');
+  },
+);

@@ -81,6 +81,29 @@ class Follower {
     return ids.flatMap(id => (id ? this.#lineage.of(id) : []));
   }
 
+  /**
+   * An extent begins with the tombstones of lines that the mover had deleted above it. Words that others wrote in those
+   * are no part of this line.
+   */
+  #withoutLinesAbove(extent: Extent, own: ReadonlySet<Instance>, cuts: ReadonlySet<Edit>): Extent {
+    const chars = this.#charsIn(extent);
+    const lead = chars.slice(
+      0,
+      Math.max(
+        0,
+        chars.findIndex(char => own.has(char)),
+      ),
+    );
+    const [first] = shownOf(lead);
+    const [cut] = cuts;
+    const last = lead.findLast(({ deletedBy }) =>
+      deletedBy.some(one => one.replicaId === cut?.replicaId && !cuts.has(one)),
+    );
+    return first && last && !isBreak(this.#text, first)
+      ? { ...extent, start: { id: last.id, assoc: -1 } }
+      : extent;
+  }
+
   /** The shown characters after the last line that is complete in itself. */
   #withoutWholeLines(chars: readonly Instance[]): Instance[] {
     const written = chars.map(({ at }) => this.#text.slice(at, at + 1)).join('');
@@ -126,7 +149,7 @@ class Follower {
     own: ReadonlySet<Instance>,
     stranded: ReadonlySet<Instance>,
     to: Extent,
-    isFirst: boolean,
+    above: MovedLine | undefined,
   ): Carry[] {
     const indexes = new Map(chars.map((char, n) => [char, n]));
     // Someone who has deleted the line and brought it back writes among their own copies.
@@ -149,9 +172,14 @@ class Follower {
         const side = behind === seen.at(-1) && endsLine(to) ? 'line-end' : 'behind';
         return [{ chars: run, anchor: currentOf(anchor), side, end: to.end.id }];
       }
+      // A line that was begun at the end of one that the mover has deleted.
+      const last = above?.chars.findLast(({ source }) => source)?.copy;
+      const end = last && currentOf(this.#lineage.of(last));
+      if (end?.isShown === true && isBreak(this.#text, first) && !isBreak(this.#text, run.at(-1)))
+        return [{ chars: run, anchor: end, side: 'line-end' }];
       // New lines above the moved passage stay where they were written.
       const side = startsLine(to) ? 'line-start' : 'before';
-      return [{ chars: isFirst ? this.#withoutWholeLines(run) : run, anchor: currentOf(anchor), side }];
+      return [{ chars: above ? run : this.#withoutWholeLines(run), anchor: currentOf(anchor), side }];
     });
   }
 
@@ -169,7 +197,10 @@ class Follower {
     );
     // A line leaves when it is cut, which may be long before the paste that records its move.
     const cuts = new Set([...own].flatMap(char => deletionBy(char, edit) ?? []));
-    const chars = this.#writtenIn(from, own, [edit, ...cuts]);
+    const chars = this.#writtenIn(line === lines[0] ? from : this.#withoutLinesAbove(from, own, cuts), own, [
+      edit,
+      ...cuts,
+    ]);
     const oldBreaks = this.#breaksOf(from);
     const written = shownOf(chars).filter(char => !own.has(char));
     const isContested = editsOf(chars).some(other => areConcurrent(other, edit));
@@ -181,7 +212,7 @@ class Follower {
     const isOldBreak = ({ family }: Instance): boolean => oldBreaks.some(one => one.family === family);
     const surplus = new Set(chars.filter(char => !isOldBreak(char)).flatMap(surplusOf));
     const stranded = new Set(written.filter(char => !surplus.has(char) && !isOldBreak(char)));
-    const carries = this.#carriesOf(chars, own, stranded, to, line === lines[0]);
+    const carries = this.#carriesOf(chars, own, stranded, to, lines[lines.indexOf(line) - 1]);
     // An undo has brought the line's break back, with a copy of the line that now goes.
     if (written.some(char => surplus.has(char)))
       for (const char of written.filter(isOldBreak)) surplus.add(char);
@@ -203,7 +234,12 @@ class Follower {
     const cut = own && deletionBy(own, edit);
     if (own?.insertedBy === undefined || line === lines[0]) return undefined;
     const chars = this.#charsIn(line.from).filter(
-      char => char.isShown && !char.source && !this.#claimed.has(char) && areConcurrent(char.insertedBy, cut),
+      char =>
+        char.isShown &&
+        !char.source &&
+        !this.#claimed.has(char) &&
+        areConcurrent(char.insertedBy, cut) &&
+        areConcurrent(char.insertedBy, own.insertedBy),
     );
     const sawIt = after(chars[0]?.insertedBy);
     const anchor = lines
@@ -241,7 +277,7 @@ class Follower {
   }
 
   /** The repair for a copy that has lost to a later move of the same line. */
-  loser({ to, chars: pairs }: MovedLine, isFirst: boolean): Followed | undefined {
+  loser({ to, chars: pairs }: MovedLine, above: MovedLine | undefined): Followed | undefined {
     const copies = pairs.map(({ copy }) => this.#lineage.of(copy));
     const own = new Set(
       copies.filter(char => char.copiedBy.length === 0 && currentOf(char).rank > char.rank),
@@ -255,7 +291,7 @@ class Follower {
     const added = new Set(copies.filter(({ source }) => !source));
     const surplus = new Set([...chars.flatMap(surplusOf), ...shownOf([...added])]);
     const stranded = new Set(shownOf(chars).filter(char => !own.has(char) && !surplus.has(char)));
-    const carries = this.#carriesOf(chars, own, stranded, to, isFirst);
+    const carries = this.#carriesOf(chars, own, stranded, to, above);
     return { surplus: [...surplus], carries, emptied: shownOf([...own]), chars };
   }
 
@@ -342,9 +378,11 @@ export function followMoves(text: Text, edits: readonly Edit[]): Followed[] {
     found.push({ ...followed, carries: followed.carries.flatMap(one => wordsFirst(text, one)) });
     for (const { family } of followed.chars) families.add(family);
   };
+  // These claim what was written in them first, since a copy may stand where another line has moved away.
+  const losers = moves.flatMap(({ lines }) => lines.map((line, n) => follower.loser(line, lines[n - 1])));
   for (const move of moves)
     for (const line of move.lines) add(follower.source(line, move, ({ family }) => families.has(family)));
-  for (const { lines } of moves) for (const line of lines) add(follower.loser(line, line === lines[0]));
+  for (const loser of losers) add(loser);
   for (const move of moves)
     for (const [n, line] of move.lines.entries()) {
       add(follower.overflow(line, move));

@@ -227,3 +227,58 @@ test('a reader sees what was added, and nothing that was deleted @rest', async (
   await expect(rae.page.getByRole('main')).not.toContainText(/30 days|Two people/);
   expect(rae.errors).toEqual([]);
 });
+
+test('a table shows its changes in place, and History’s newest entry puts a paragraph back @rest', async ({
+  browser,
+  server,
+}) => {
+  const fees =
+    '# Fees\n\nFor next year.\n\n| Who | Fee | Due |\n| - | - | - |\n| Adults | 40 | May |\n| Children | 15 | June |\n| Guests | 5 | July |\n\nPay in time.\n\nThanks.';
+  const { ana, bo, bar } = await team(
+    browser,
+    server.url,
+    { viewport: { width: 390, height: 700 }, colorScheme: 'dark', hasTouch: true, isMobile: true },
+    fees,
+  );
+  await setNetwork(bo, false);
+  const choose = async (cell: string, name: string): Promise<void> => {
+    await ana.editor.getByText(cell).click();
+    await ana.page.keyboard.press('Alt+F10');
+    await ana.page.getByRole('option', { name, exact: true }).click();
+  };
+  await replace(ana, '15', '28');
+  await choose('Adults', 'Delete row');
+  await choose('Due', 'Delete column');
+  await choose('Guests', 'Add row below');
+  await ana.page.keyboard.type('Dogs');
+  await ana.editor.getByText('Pay in time.').click();
+  for (const key of ['ControlOrMeta+x', 'ControlOrMeta+Home', 'ArrowDown', 'ControlOrMeta+v'])
+    await ana.page.keyboard.press(key);
+  await isStored(ana);
+  await setNetwork(bo, true);
+  await expect(bar).toContainText('5 changes by Ana');
+  await expect(bo.editor.locator('table del')).toHaveText([
+    'Due',
+    'Adults',
+    '40',
+    'May',
+    '15',
+    'June',
+    'July',
+  ]);
+  await expect(bo.editor.locator('.cm-moved')).toHaveText('Pay in time.');
+  await bo.page.evaluate(axeSource);
+  expect(await faultsOf(bo.page, 'a changed table')).toEqual([]);
+  await bo.editor
+    .getByRole('row', { name: /Adults/ })
+    .getByRole('button', { name: 'Put back' })
+    .tap();
+  await expect(ana.editor.locator('td:first-child')).toHaveText(['Adults', 'Children', 'Guests', 'Dogs']);
+
+  await replace(ana, 'For next year.\n\n', '');
+  await ana.append(' Bye.');
+  await ana.beside('History');
+  await ana.page.locator('ws-history button.stretch').first().click();
+  await ana.page.locator('ws-past').getByRole('button', { name: 'Put back' }).click();
+  await allEqual([ana, bo], one => one.includes('For next year.\n\n') && one.endsWith('Bye.'));
+});

@@ -90,3 +90,50 @@ test('a triple click on the line above a table selects that line without the tab
   await expect.poll(() => ana.text()).not.toContain('Costs');
   expect(await ana.text()).toContain(table);
 });
+
+test('a search goes to its row of a long table, under the head, and a phone’s keys and Undo work there @rest', async ({
+  browser,
+  server,
+}) => {
+  const rows = Array.from(
+    { length: 200 },
+    (_, n) => `| ${{ 58: 'Heron', 140: 'Kestrel' }[n] ?? 'Dinghy'} | ${String(n)} |`,
+  ).join('\n');
+  const ana = await Writer.open(await browser.newContext(), server.url, 'Ana');
+  const { page } = ana;
+  const link = await ana.shareLink();
+  await page.evaluate(
+    text => globalThis.peerloom!.session.page.replace(0, 0, text),
+    `# Boats\n\n| Name | Berth |\n| - | - |\n${rows}\n\n[Old part](#gone)`,
+  );
+  const search = async (words: string): Promise<void> => {
+    await page.getByRole('searchbox', { name: 'Search all documents' }).fill(words);
+    await page.getByRole('search').getByRole('link', { name: words }).first().click();
+  };
+  await search('Heron');
+  await expect(cell(ana, 59, 0)).toBeInViewport();
+  await expect(cell(ana, 0, 0)).toBeInViewport();
+  await page.getByRole('button', { name: 'Read', exact: true }).click();
+  await search('Kestrel');
+  await expect(page.locator('ws-reading').getByRole('cell', { name: 'Kestrel' })).toBeInViewport();
+  await expect(page.locator('ws-reading th').first()).toBeInViewport();
+  await page.getByRole('link', { name: 'Old part' }).click();
+  await expect(page.getByText('The heading that this link leads to was deleted')).toBeVisible();
+
+  const bo = await Writer.open(await browser.newContext(phone), link, 'Bo');
+  await cell(bo, 1, 0).tap();
+  await bo.page.keyboard.press('Enter');
+  await expect(cell(bo, 1, 1).getByRole('textbox')).toBeFocused();
+  await cell(bo, 1, 1)
+    .getByRole('textbox')
+    .evaluate(field => {
+      const clipboardData = new DataTransfer();
+      clipboardData.items.add(new File([''], 'boat.png', { type: 'image/png' }));
+      field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    });
+  await expect(bo.page.getByText('A cell holds only text')).toBeVisible();
+  await choose(bo, 'Delete table');
+  await expect(bo.editor.locator('table')).toHaveCount(0);
+  await bo.page.getByRole('status').getByRole('button', { name: 'Undo' }).tap();
+  await expect(bo.editor.locator('tr')).toHaveCount(201);
+});

@@ -170,6 +170,7 @@ test('pictures come with the text if they are at hand; the others become links, 
     markdown: '![Map](peerloom:0)\n![Map](peerloom:1) ![Picture](https://example.org/a%281%29.png) Chart',
     isPlain: false,
     linked: 1,
+    anchors: {},
     missing: 1,
   });
   expect(take).toHaveBeenCalledTimes(3);

@@ -151,6 +151,22 @@ test('a deleted row stands under its columns, and its button puts it back', { ta
   expect((await bo.snapshot()).tables[0]?.[1]).toEqual(['Adults', '', '40']);
 });
 
+test.for(['row', 'column'])(
+  'a deleted row and column both come back whole, the %s first',
+  { tags: 'rest' },
+  async first => {
+    const { ana, pages, changes, driver } = await open(page);
+    await all(command(1, 0, 'deleteRow'), command(1, 1, 'deleteColumn'))(ana);
+    const found = await changes();
+    for (const change of first === 'row' ? found.toReversed() : found) {
+      putBack(pages.bo, change);
+      await driver.settle();
+    }
+    expect(pages.ana.text()).toBe(page);
+    expect((await ana.snapshot()).quoted).toEqual([]);
+  },
+);
+
 test(
   'History puts a word back where its line has moved, and no line that has only moved',
   { tags: 'rest' },

@@ -9,7 +9,6 @@ import { widgetRects } from '../../../space/codemirror/remote-cursors.ts';
 import { shownInline } from '../../../workspace/text/shown-text.ts';
 import { cellsIn, isDelimiterRow, cellIn, textOfCell, type Cell } from '../table-cells.ts';
 import { cellAt, drawnTables, elementOfCell, redrawAround } from './tables.ts';
-import { drawDeletedCells } from './deleted-cells.ts';
 
 export interface CellMark extends TextSpan {
   /** Changes when the mark looks different. */
@@ -21,6 +20,9 @@ export interface CellMark extends TextSpan {
 export const cellMarks = Facet.define<readonly CellMark[], readonly CellMark[]>({
   combine: all => all.flat(),
 });
+
+/** For what else is drawn into tables, and must be there again after a cell was redrawn. */
+export const afterCellMarks = Facet.define<(view: EditorView) => void>();
 
 const contentOf = (cell: Element | null): HTMLElement | null => cell?.querySelector(':scope > span') ?? null;
 
@@ -113,7 +115,7 @@ export function drawCellMarks(view: EditorView): void {
       mark.draw(wrapper);
     }
   }
-  drawDeletedCells(view);
+  for (const draw of view.state.facet(afterCellMarks)) draw(view);
 }
 
 const othersCarets = widgetRects.of((view, range) => {

@@ -5,6 +5,7 @@
 import { Facet } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { cellIn, cellsIn, isDelimiterRow, type Table } from '../table-cells.ts';
+import { afterCellMarks } from './cell-marks.ts';
 import { drawnTables, elementOfCell } from './tables.ts';
 
 export interface ChangedCells {
@@ -19,6 +20,7 @@ export interface ChangedCells {
 
 export const changedCells = Facet.define<readonly ChangedCells[], readonly ChangedCells[]>({
   combine: all => all.flat(),
+  enables: afterCellMarks.of(drawDeletedCells),
 });
 
 function ghost(role: 'row' | 'cell'): HTMLElement {
@@ -78,7 +80,7 @@ function drawIn(
 const drawn = new WeakMap<Element, readonly ChangedCells[]>();
 
 /** `TableDom` removes them whenever it draws. */
-export function drawDeletedCells(view: EditorView): void {
+function drawDeletedCells(view: EditorView): void {
   const all = view.state.facet(changedCells);
   if (all.length === 0 && !drawn.has(view.dom)) return;
   if (all.length === 0) drawn.delete(view.dom);

@@ -301,10 +301,16 @@ const keys = Prec.high(
   ]),
 );
 
-const heads = EditorView.domEventObservers({
-  scroll(_event, { state, scrollDOM, contentDOM }) {
-    if (drawnTables(state).length > 0) pinTableHeads(scrollDOM, contentDOM);
-  },
-});
+function pinHeads({ state, scrollDOM, contentDOM }: EditorView): void {
+  if (drawnTables(state).length > 0) pinTableHeads(scrollDOM, contentDOM);
+}
+
+const heads = [
+  EditorView.domEventObservers({ scroll: (_event, view) => pinHeads(view) }),
+  EditorView.updateListener.of(({ view, heightChanged, docChanged }) => {
+    // After an edit, once its effect on the layout has been measured.
+    if (heightChanged && !docChanged) pinHeads(view);
+  }),
+];
 
 export const tables: Extension = [ordersField, field, keys, heads];

@@ -20,6 +20,7 @@ import {
   type Passage,
 } from './passages.ts';
 import { statesOf, type States, type Stretch } from './states.ts';
+import type { KnownText } from '../../../crdt/text/deleted-text.ts';
 
 /** What adding and what removing the syntax of an element does. */
 const styles = {
@@ -64,6 +65,8 @@ export interface PageChange<Cause = unknown> {
   readonly added: string;
   /** What *Put back* reverts. */
   readonly passages: readonly Passage[];
+  /** Of a deleted column: its cells in rows that were deleted too, each with its row's closing pipe. */
+  readonly crossings?: readonly { readonly removed: readonly KnownText[]; readonly row: OpId }[];
   /** In the order of the text. There is at least one. */
   readonly marks: readonly Mark[];
   /** Each once. */
@@ -212,6 +215,28 @@ class Describer<Cause> {
     return { kind: style?.[added ? 0 : 1] ?? (name === '' ? 'indented' : 'restyled'), range };
   }
 
+  /** A row that is put back before its column comes without that cell, so the column must bring it. */
+  withCrossings(changes: readonly PageChange<Cause>[]): PageChange<Cause>[] {
+    const { was } = this.#states;
+    const rows = changes.flatMap(({ kind, marks: [mark] }) =>
+      kind === 'deletedRow' && mark ? this.#rowsOf('was', mark.was) : [],
+    );
+    return changes.map(change => {
+      const heading = change.kind === 'deletedColumn' ? change.marks[0]?.was : undefined;
+      const table = heading && this.#parsed.was.tableAt(heading.from);
+      if (!heading || !table) return change;
+      const head = lineAt(was.text, heading.from);
+      const columns = [heading.from, heading.to].map(at => pipesIn(head.text).indexOf(at - head.from));
+      const crossings = rows.flatMap(row => {
+        const [from, to] = columns.map(n => pipesIn(was.slice(row))[n]);
+        const id = table.from < row.from && row.to <= table.to ? was.idAt(row.to - 1) : undefined;
+        if (from === undefined || to === undefined || id === undefined) return [];
+        return { removed: was.piecesIn({ from: row.from + from, to: row.from + to }), row: id };
+      });
+      return { ...change, crossings };
+    });
+  }
+
   /** `group`: differences that are one change, in the order of the text. */
   describe(group: readonly Difference[]): PageChange<Cause>[] {
     const [first] = group;
@@ -328,7 +353,9 @@ export function pageChangesOf<Cause>(
   const startOf = ({ marks }: PageChange<Cause>): number => marks[0]?.is.from ?? 0;
   return [
     ...moved.map(range => describer.about('moved', [range])),
-    ...grouped(edits, one => describer.keysOf(one)).flatMap(group => describer.describe(group)),
+    ...describer.withCrossings(
+      grouped(edits, one => describer.keysOf(one)).flatMap(group => describer.describe(group)),
+    ),
     ...movedInTables(text, states, describer, causeOfNew),
   ].sort((a, b) => startOf(a) - startOf(b));
 }

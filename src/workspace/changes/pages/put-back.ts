@@ -49,7 +49,7 @@ export class Places {
   }
 
   /** The removed text that the page does not have again, anywhere. None if that is only the blanks around the rest. */
-  missingOf({ removed }: Passage): KnownText[] {
+  missingOf({ removed }: Pick<Passage, 'removed'>): KnownText[] {
     const missing = removed.flatMap(({ id, text }) =>
       spansOf(
         idsOf({ target: id, length: text.length }).flatMap((one, n) =>
@@ -93,7 +93,7 @@ function separate(transaction: TextTransaction, passage: Passage): void {
  * An ordinary edit, which can be undone. It deletes only what replaced the removed text, and restores only what the
  * page does not have again. What others have written into the passage since then stays.
  */
-export function putBack(page: MergePage, { passages }: PageChange): void {
+export function putBack(page: MergePage, { passages, crossings = [] }: PageChange): void {
   page.transact(transaction => {
     const { text } = transaction;
     const places = new Places(text);
@@ -107,6 +107,9 @@ export function putBack(page: MergePage, { passages }: PageChange): void {
       const place: OpId | null = isThere ? null : text.relativePosition(at, -1).id;
       return places.missingOf(passage).map(piece => (place ? { ...piece, place } : piece));
     });
+    for (const { removed, row } of crossings)
+      if (places.rangesOf([{ id: row, text: '|' }]).length > 0)
+        deleted.push(...places.missingOf({ removed }));
     const inserted = passages
       .flatMap(({ added }) => places.rangesOf(added))
       .flatMap(({ from, to }) => knownText(text.tree, from, to).map(rangeOf));

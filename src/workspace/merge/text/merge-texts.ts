@@ -17,7 +17,7 @@ import { isRow } from '../markup/layout.ts';
 import { runsOf, textOf } from '../markup/roles.ts';
 import { authoredRoles } from './authored-roles.ts';
 import { quoteWholeWords } from './corrected-cells.ts';
-import { rebuiltLines } from './rebuilt-lines.ts';
+import { linesMovedTwice, rebuiltLines } from './rebuilt-lines.ts';
 import { Lineage } from './lineage.ts';
 import { followMoves } from './moved-text.ts';
 import { isReadingInserts } from './older-inserts.ts';
@@ -35,6 +35,7 @@ import { positionsOf, writeMoves } from './write-moves.ts';
 import { linkedToTyping, writeRepair } from '../write-repair.ts';
 import { deleteRepeatedMarks, repairLists } from './lists.ts';
 import { lineAt } from '../../../space/tables/syntax.ts';
+import { pointToRivals } from '../rivals.ts';
 
 /**
  * A device's first check covers all batches in memory. Others have checked the older merges, so it stops at
@@ -188,7 +189,11 @@ export function mergeTexts(
     const mustWait = linkedToTyping([...linked, rows], markdown, typedLinesOf(id));
     const due = moves.filter(one => !positionsOf(one).some(mustWait));
     // The weaves do not have what this writes, so the other repairs wait for the next check.
-    if (due.length > 0) writeMoves(session.pageOf(id), due);
+    if (due.length > 0) {
+      const contested = linesMovedTwice(new Lineage(replica.text(id), historyOf(id)));
+      writeMoves(session.pageOf(id), due);
+      for (const character of contested) pointToRivals(session, id, character);
+    }
     const waits = due.length > 0 || repairText(session, id, weaves, historyOf(id), mustWait);
     if (waits || moves.length > 0) outcome = 'deferred';
   }

@@ -464,3 +464,14 @@ test(
     expect(await merged(turns, 'One\n\nTwo\n\nThree\n\nFour')).toBe('Three\n\nOne\nNew\nTwo\n\nFour');
   },
 );
+
+test(
+  '[MERGE11] Review points to a line that was moved both alone and with its section',
+  { tags: 'rest' },
+  async () => {
+    expect(await runStory(openPeerloom, storyKinds.meetings(7_300_561))).toMatchObject({
+      hasReview: true,
+      isListed: true,
+    });
+  },
+);

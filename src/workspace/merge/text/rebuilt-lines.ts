@@ -3,7 +3,10 @@
  * line (MERGE11). All words are there, but it can misjudge a line's kind, depth or place, so Review points to them.
  */
 import type { Roles } from '../markup/roles.ts';
-import { editsOf, isBlank, linesIn, type Char, type Edit, type Repair } from './weave.ts';
+import type { OpId } from '../../../crdt/context.ts';
+import type { MovedLine } from '../../../space/pages/moves.ts';
+import { bestOf, type Lineage } from './lineage.ts';
+import { areConcurrent, editsOf, isBlank, linesIn, type Char, type Edit, type Repair } from './weave.ts';
 
 /** A moved line passes its neighbour, which may have children. */
 const reachInLines = 3;
@@ -31,4 +34,23 @@ export function rebuiltLines(chars: readonly Char[], roles: Roles, since: number
     const letter = near.find(line => line.letter)?.letter;
     return isRebuilt && letter && letter.text !== '|' && near.some(({ isCut }) => isCut) ? letter : [];
   });
+}
+
+/**
+ * The last character of each line that one person moved while another moved a passage around it. One of the two
+ * orders is dropped, and what was written at the edges of that line can land beside the wrong neighbour.
+ */
+export function linesMovedTwice(lineage: Lineage): OpId[] {
+  const familiesOf = ({ chars }: MovedLine) => chars.slice(-1).map(({ copy }) => lineage.of(copy).family);
+  return lineage.moves.flatMap(inner =>
+    lineage.moves
+      .filter(outer => outer.lines.length > inner.lines.length && areConcurrent(inner.edit, outer.edit))
+      .flatMap(outer => {
+        const around = new Set(
+          outer.lines.flatMap(({ chars }) => chars.map(({ copy }) => lineage.of(copy).family)),
+        );
+        const shared = inner.lines.flatMap(familiesOf).find(family => around.has(family));
+        return (shared && bestOf(shared)?.id) ?? [];
+      }),
+  );
 }

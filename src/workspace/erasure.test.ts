@@ -278,6 +278,7 @@ test(
     ])
       page.text.set(['# Minutes', ...sections, 'End'].join('\n\n'));
     await network.sync(anas, bos);
+    await expect.poll(() => hasSecret(bos), soon).toBe(true);
     await eraseAndSync(network, anas, bos);
     const { documents } = bos.runtime;
     const session = {

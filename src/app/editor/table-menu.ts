@@ -68,7 +68,7 @@ const undoNotice = StateField.define<HTMLElement | undefined>({
     for (const effect of transaction.effects) if (effect.is(setNotice)) return effect.value;
     return isEdited ? undefined : notice;
   },
-  provide: field => showPanel.from(field, dom => (dom ? () => ({ dom }) : null)),
+  provide: field => showPanel.from(field, dom => (dom ? () => ({ dom, top: true }) : null)),
 });
 
 const menuOf = (name: string, edits: Edits) => ({
@@ -112,6 +112,7 @@ const rightClicks = ViewPlugin.define(view => {
 });
 
 const theme = EditorView.theme({
+  '.cm-panels:has(.cm-undo-notice)': { borderColor: 'var(--line)' },
   '.cm-undo-notice': {
     display: 'flex',
     alignItems: 'center',

@@ -25,6 +25,8 @@ export interface LinkedHeading extends Heading {
   readonly part: string;
   /** Its first and last character. */
   readonly anchor: TextAnchor;
+  /** The first character of the text below it. */
+  readonly below: OpId | null;
 }
 
 /** By the hash of a part. */
@@ -134,7 +136,8 @@ export class HeadingLinks {
       const isFree = (part: string): boolean =>
         this.#pinOf(part) === undefined ? part === heading.slug : this.#exactly(part) === heading;
       const part = [slugOf(heading.title), heading.slug].find(isFree) ?? ownPartOf(heading, anchor.start.id);
-      return { ...heading, anchor, part };
+      const below = heading.to + this.#markdown.slice(heading.to, heading.to + 20).search(/\S|$/);
+      return { ...heading, anchor, part, below: this.#text.relativePosition(below, 1).id };
     });
   }
 
@@ -153,17 +156,34 @@ export class HeadingLinks {
     this.#write(new Map([[erasedNameOf(part), anchor]]));
   }
 
+  /**
+   * The headings that have lost their text to a new one of the same name. A program that sets the whole page cannot
+   * say whether it has added that one above or below.
+   */
+  #displaced(before: readonly LinkedHeading[]): Map<Heading | undefined, Heading> {
+    const old = before.map(({ anchor }) => this.at(anchor));
+    return new Map(
+      before.flatMap(({ title, below }, n) => {
+        const at = below && old[n]?.title === title ? this.#copies.positionOf(below) : undefined;
+        const above = at === undefined ? undefined : this.#headings.findLast(({ to }) => to <= at);
+        return above?.title === title && !old.includes(above) ? [[old[n], above] as const] : [];
+      }),
+    );
+  }
+
   /** Makes the parts of `before`, which is `all()` from before some edits, lead where they led. */
   keep(before: readonly LinkedHeading[]): void {
     const pins = new Map<string, TextAnchor>();
+    const displaced = this.#displaced(before);
+    const followed = (heading: Heading | undefined) => displaced.get(heading) ?? heading;
     const hasShifted = ({ part, anchor }: LinkedHeading): boolean => {
-      const heading = this.at(anchor);
+      const heading = followed(this.at(anchor));
       return heading === undefined || this.#exactly(part) !== heading;
     };
     // Its namesakes are pinned too, so that none of them is taken for its successor.
     const names = new Set(before.filter(hasShifted).map(({ title }) => slugOf(title)));
     for (const { part, anchor } of before.filter(({ title }) => names.has(slugOf(title)))) {
-      const heading = this.at(anchor);
+      const heading = followed(this.at(anchor));
       pins.set(erasedNameOf(part), heading ? this.#anchorOf(heading) : anchor);
     }
     // An erasure forgets moves, and further edits may delete the last character that a pin still has.
@@ -172,7 +192,8 @@ export class HeadingLinks {
       const isWhole = [start, end].every(
         edge => !edge?.id || isShown(this.#text, restoredAs(this.#text, edge.id)),
       );
-      const heading = isWhole || pins.has(key) ? undefined : this.#targetOf(value);
+      const target = start && !pins.has(key) ? this.#targetOf(value) : undefined;
+      const heading = isWhole ? displaced.get(target) : followed(target);
       if (heading !== undefined) pins.set(key, this.#anchorOf(heading));
     }
     this.#write(pins);

@@ -17,7 +17,7 @@ import { isRow } from '../markup/layout.ts';
 import { runsOf, textOf } from '../markup/roles.ts';
 import { authoredRoles } from './authored-roles.ts';
 import { quoteWholeWords } from './corrected-cells.ts';
-import { linesMovedTwice, rebuiltLines } from './rebuilt-lines.ts';
+import { linesGivenMarks, linesMovedTwice, rebuiltLines } from './rebuilt-lines.ts';
 import { Lineage } from './lineage.ts';
 import { followMoves } from './moved-text.ts';
 import { isReadingInserts } from './older-inserts.ts';
@@ -190,7 +190,10 @@ export function mergeTexts(
     const due = moves.filter(one => !positionsOf(one).some(mustWait));
     // The weaves do not have what this writes, so the other repairs wait for the next check.
     if (due.length > 0) {
-      const contested = linesMovedTwice(new Lineage(replica.text(id), historyOf(id)));
+      const contested = [
+        ...linesMovedTwice(new Lineage(replica.text(id), historyOf(id))),
+        ...linesGivenMarks(replica.text(id), due),
+      ];
       writeMoves(session.pageOf(id), due);
       for (const character of contested) pointToRivals(session, id, character);
     }

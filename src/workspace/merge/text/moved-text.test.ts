@@ -475,3 +475,17 @@ test(
     });
   },
 );
+
+test.for([
+  ['list marks', 7_300_398],
+  ['indentation', 7_300_895],
+] as const)(
+  '[MERGE11] Review points to a moved line that gets someone else’s %s',
+  { tags: 'rest' },
+  async ([, seed]) => {
+    expect(await runStory(openPeerloom, storyKinds.meetings(seed))).toMatchObject({
+      hasReview: true,
+      isListed: true,
+    });
+  },
+);

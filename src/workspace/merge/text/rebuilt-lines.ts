@@ -5,7 +5,10 @@
 import type { Roles } from '../markup/roles.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import type { MovedLine } from '../../../space/pages/moves.ts';
+import type { Text } from '../../../crdt/text/text.ts';
+import { lineAt } from '../../../space/tables/syntax.ts';
 import { bestOf, type Lineage } from './lineage.ts';
+import type { Followed } from './moved-text.ts';
 import { areConcurrent, editsOf, isBlank, linesIn, type Char, type Edit, type Repair } from './weave.ts';
 
 /** A moved line passes its neighbour, which may have children. */
@@ -53,4 +56,22 @@ export function linesMovedTwice(lineage: Lineage): OpId[] {
         return (shared && bestOf(shared)?.id) ?? [];
       }),
   );
+}
+
+/**
+ * The last character of each moved line to which others' indentation or list marks are carried without a line break. They
+ * were written for the line's old neighbours, and can give it or the carried words the wrong depth.
+ */
+export function linesGivenMarks(text: Text, followed: readonly Followed[]): OpId[] {
+  const markdown = text.toString();
+  return followed
+    .flatMap(({ carries }) => carries)
+    .flatMap(({ chars, anchor, side }) => {
+      const carried = chars.map(({ at }) => markdown.charAt(at)).join('');
+      const isMarks =
+        side === 'line-end'
+          ? /^ *(?:[-*+]|\d+[.)]) /.test(carried)
+          : side === 'line-start' && carried.startsWith(' ');
+      return (isMarks ? text.relativePosition(lineAt(markdown, anchor.at).to, -1).id : null) ?? [];
+    });
 }

@@ -35,8 +35,8 @@ async function ofExport(library, name, kB) {
 }
 
 export default [
-  ofApp('first editable page', firstPage, 375),
-  ofApp('offline copy', offlineCopy, 2035),
+  ofApp('first editable page', firstPage, 376),
+  ofApp('offline copy', offlineCopy, 2052),
   ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 296),
   ...catalogues.map(file => ofApp(file, [file], 48)),
   ofApp('Lab', lab, 1470),

@@ -1,4 +1,5 @@
 /** Finds a change in the page as it is now, and reverts it. The page may have changed in any way since. */
+import { keyOf } from '../../../base/values.ts';
 import type { OpId } from '../../../crdt/context.ts';
 import { knownText, type KnownText } from '../../../crdt/text/deleted-text.ts';
 import { idAt } from '../../../crdt/text/id-range.ts';
@@ -68,25 +69,47 @@ export class Places {
 
 const isLetter = (unit: string): boolean => /[\p{L}\p{N}]/u.test(unit);
 
-/** What others have written at its edges since must not run into restored text. */
-function separate(transaction: TextTransaction, passage: Passage): void {
+/** Where one of the removed characters stands in the text of all of them. */
+function offsetOf({ removed }: Passage, id: OpId): number {
+  return removed.flatMap(piece => idsOf(rangeOf(piece))).findIndex(one => keyOf(one) === keyOf(id));
+}
+
+/**
+ * What has been written at its edges since must not run into restored text. Each piece has its own edges, since the
+ * text between two pieces may be in the page already.
+ */
+function separate(transaction: TextTransaction, passage: Passage, missing: readonly KnownText[]): void {
   const { text } = transaction;
-  const removed = textOfPieces(passage.removed);
-  const ranges = shownPositions(text, passage.removed.map(rangeOf));
-  const [from, to] = [ranges[0]?.from, ranges.at(-1)?.to];
-  if (from === undefined || to === undefined) return;
-  const [before, after] = passage.edges;
+  const [whole, restored] = [textOfPieces(passage.removed), textOfPieces(missing)];
   const separatorOf = (edge: string, inner: string, outer: string, isLines: boolean): string => {
     if (outer === '' || outer === '\n' || inner === '\n') return '';
     if (edge === '\n' && isLines) return '\n';
     return !isLetter(edge) && isLetter(inner) && isLetter(outer) ? ' ' : '';
   };
-  transaction.untracked(() => {
-    const end = separatorOf(after, removed.slice(-1), text.slice(to, to + 1), removed.startsWith('\n'));
-    transaction.replace(to, to, end);
-    const start = separatorOf(before, removed.charAt(0), text.slice(from - 1, from), removed.endsWith('\n'));
-    transaction.replace(from, from, start);
-  });
+  let offset = 0;
+  for (const [n, piece] of missing.entries()) {
+    if (whole !== restored) offset = offsetOf(passage, piece.id);
+    const before = whole[offset - 1] ?? passage.edges[0];
+    offset += piece.text.length;
+    const after = whole[offset] ?? passage.edges[1];
+    const ranges = shownPositions(text, [rangeOf(piece)]);
+    const [from, to] = [ranges[0]?.from, ranges.at(-1)?.to];
+    if (from === undefined || to === undefined) continue;
+    const endsLines = n === missing.length - 1 && restored.startsWith('\n');
+    const startsLines = n === 0 && restored.endsWith('\n');
+    transaction.untracked(() => {
+      transaction.replace(
+        to,
+        to,
+        separatorOf(after, piece.text.slice(-1), text.slice(to, to + 1), endsLines),
+      );
+      transaction.replace(
+        from,
+        from,
+        separatorOf(before, piece.text.charAt(0), text.slice(from - 1, from), startsLines),
+      );
+    });
+  }
 }
 
 /**
@@ -113,7 +136,8 @@ export function putBack(page: MergePage, { passages, crossings = [] }: PageChang
     const inserted = passages
       .flatMap(({ added }) => places.rangesOf(added))
       .flatMap(({ from, to }) => knownText(text.tree, from, to).map(rangeOf));
+    const missing = restored.map(passage => [passage, places.missingOf(passage)] as const);
     takeBackIn(transaction, { inserted, deleted, marked: [] }, true);
-    for (const passage of restored) separate(transaction, passage);
+    for (const [passage, pieces] of missing) separate(transaction, passage, pieces);
   });
 }

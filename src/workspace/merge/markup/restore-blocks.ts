@@ -93,7 +93,15 @@ export function restorePrefixes(
   const isPrefix = (unit: Unit): boolean => roles.get(unit)?.type === 'prefix';
   return linesOf(all).flatMap(line => {
     if (!line.some(isPrefix)) return line;
-    const content = line.filter(unit => !isPrefix(unit));
+    // A word that was restored inside a prefix keeps the space that stood behind it.
+    const content = line.flatMap((unit, n) => {
+      if (!isPrefix(unit)) return unit;
+      const word = line[n - 1];
+      const isBehindWord = word !== undefined && !roles.has(word) && !isBlank(word) && isBlank(unit);
+      const next = isBehindWord ? line.slice(n).find(one => !isPrefix(one)) : undefined;
+      const isInside = line.slice(0, n).some(isPrefix) && formerLines.get(word) === formerLines.get(unit);
+      return next && !isBlank(next) && next.text !== '\n' && isInside ? unitsOf(' ') : [];
+    });
     const first = content.find(unit => !isBlank(unit) && !roles.has(unit));
     // A line that is joined to text loses its prefix. One that is joined to a bare prefix keeps its own.
     const candidates = line.filter(

@@ -126,7 +126,9 @@ export function putBack(page: MergePage, { passages, crossings = [] }: PageChang
       const at = places.placeOf(passage);
       const end = places.rangesOf(passage.added).at(-1)?.to ?? at;
       const tombstone = places.tombstoneOf(passage) ?? at;
-      const isThere = at <= tombstone && tombstone <= end;
+      // If a part has moved away, the repair of moves would carry what is restored among its tombstones after it.
+      const isWhole = textOfPieces(places.missingOf(passage)) === textOfPieces(passage.removed);
+      const isThere = isWhole && at <= tombstone && tombstone <= end;
       const place: OpId | null = isThere ? null : text.relativePosition(at, -1).id;
       return places.missingOf(passage).map(piece => (place ? { ...piece, place } : piece));
     });

@@ -67,6 +67,8 @@ export interface PageChange<Cause = unknown> {
   readonly passages: readonly Passage[];
   /** Of a deleted column: its cells in rows that were deleted too, each with its row's closing pipe. */
   readonly crossings?: readonly { readonly removed: readonly KnownText[]; readonly row: OpId }[];
+  /** Of a deleted row: its cells in columns that were deleted too, each with the pipe before its column's title. */
+  readonly orphans?: readonly { readonly removed: readonly KnownText[]; readonly column: OpId }[];
   /** In the order of the text. There is at least one. */
   readonly marks: readonly Mark[];
   /** Each once. */
@@ -221,7 +223,8 @@ class Describer<Cause> {
     const rows = changes.flatMap(({ kind, marks: [mark] }) =>
       kind === 'deletedRow' && mark ? this.#rowsOf('was', mark.was) : [],
     );
-    return changes.map(change => {
+    const cells: { at: number; removed: KnownText[]; column: OpId }[] = [];
+    const crossed = changes.map(change => {
       const heading = change.kind === 'deletedColumn' ? change.marks[0]?.was : undefined;
       const table = heading && this.#parsed.was.tableAt(heading.from);
       if (!heading || !table) return change;
@@ -231,9 +234,18 @@ class Describer<Cause> {
         const [from, to] = columns.map(n => pipesIn(was.slice(row))[n]);
         const id = table.from < row.from && row.to <= table.to ? was.idAt(row.to - 1) : undefined;
         if (from === undefined || to === undefined || id === undefined) return [];
-        return { removed: was.piecesIn({ from: row.from + from, to: row.from + to }), row: id };
+        const removed = was.piecesIn({ from: row.from + from, to: row.from + to });
+        const column = was.idAt(heading.from);
+        if (column) cells.push({ at: row.from + from, removed, column });
+        return { removed, row: id };
       });
       return { ...change, crossings };
+    });
+    return crossed.map(change => {
+      const rows = change.kind === 'deletedRow' ? change.marks[0]?.was : undefined;
+      return rows
+        ? { ...change, orphans: cells.filter(({ at }) => rows.from <= at && at < rows.to) }
+        : change;
     });
   }
 

@@ -50,11 +50,11 @@ export class Places {
   }
 
   /** The removed text that the page does not have again, anywhere. None if that is only the blanks around the rest. */
-  missingOf({ removed }: Pick<Passage, 'removed'>): KnownText[] {
+  missingOf({ removed }: Pick<Passage, 'removed'>, except: ReadonlySet<string> = new Set()): KnownText[] {
     const missing = removed.flatMap(({ id, text }) =>
       spansOf(
         idsOf({ target: id, length: text.length }).flatMap((one, n) =>
-          this.#copies.positionOf(one) === undefined ? n : [],
+          this.#copies.positionOf(one) === undefined && !except.has(keyOf(one)) ? n : [],
         ),
       ).map(({ from, to }) => ({ id: idAt(id, from), text: text.slice(from, to) })),
     );
@@ -116,11 +116,17 @@ function separate(transaction: TextTransaction, passage: Passage, missing: reado
  * An ordinary edit, which can be undone. It deletes only what replaced the removed text, and restores only what the
  * page does not have again. What others have written into the passage since then stays.
  */
-export function putBack(page: MergePage, { passages, crossings = [] }: PageChange): void {
+export function putBack(page: MergePage, { passages, crossings = [], orphans = [] }: PageChange): void {
   page.transact(transaction => {
     const { text } = transaction;
     const places = new Places(text);
-    const restored = passages.filter(passage => places.missingOf(passage).length > 0);
+    // A cell waits for its column, which then brings it.
+    const waiting = new Set(
+      orphans
+        .filter(({ column }) => places.rangesOf([{ id: column, text: '|' }]).length === 0)
+        .flatMap(({ removed }) => removed.flatMap(piece => idsOf(rangeOf(piece)).map(keyOf))),
+    );
+    const restored = passages.filter(passage => places.missingOf(passage, waiting).length > 0);
     if (restored.length === 0) return;
     const deleted = restored.flatMap(passage => {
       const at = places.placeOf(passage);
@@ -130,7 +136,7 @@ export function putBack(page: MergePage, { passages, crossings = [] }: PageChang
       const isWhole = textOfPieces(places.missingOf(passage)) === textOfPieces(passage.removed);
       const isThere = isWhole && at <= tombstone && tombstone <= end;
       const place: OpId | null = isThere ? null : text.relativePosition(at, -1).id;
-      return places.missingOf(passage).map(piece => (place ? { ...piece, place } : piece));
+      return places.missingOf(passage, waiting).map(piece => (place ? { ...piece, place } : piece));
     });
     for (const { removed, row } of crossings)
       if (places.rangesOf([{ id: row, text: '|' }]).length > 0)
@@ -138,7 +144,7 @@ export function putBack(page: MergePage, { passages, crossings = [] }: PageChang
     const inserted = passages
       .flatMap(({ added }) => places.rangesOf(added))
       .flatMap(({ from, to }) => knownText(text.tree, from, to).map(rangeOf));
-    const missing = restored.map(passage => [passage, places.missingOf(passage)] as const);
+    const missing = restored.map(passage => [passage, places.missingOf(passage, waiting)] as const);
     takeBackIn(transaction, { inserted, deleted, marked: [] }, true);
     for (const [passage, pieces] of missing) separate(transaction, passage, pieces);
   });

@@ -211,7 +211,13 @@ class Follower {
 
     const isOldBreak = ({ family }: Instance): boolean => oldBreaks.some(one => one.family === family);
     const surplus = new Set(chars.filter(char => !isOldBreak(char)).flatMap(surplusOf));
-    const stranded = new Set(written.filter(char => !surplus.has(char) && !isOldBreak(char)));
+    // What a person restored in one edit with the line itself already stands in it.
+    const restorers = new Set([...own].map(char => currentOf(char).insertedBy));
+    const isInPlace = ({ source, insertedBy }: Instance): boolean =>
+      source !== undefined && insertedBy?.isAutomatic === false && restorers.has(insertedBy);
+    const stranded = new Set(
+      written.filter(char => !surplus.has(char) && !isOldBreak(char) && !isInPlace(char)),
+    );
     const carries = this.#carriesOf(chars, own, stranded, to, lines[lines.indexOf(line) - 1]);
     // An undo has brought the line's break back, with a copy of the line that now goes.
     if (written.some(char => surplus.has(char)))

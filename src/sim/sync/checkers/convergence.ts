@@ -6,7 +6,6 @@
 import { must, type SyncChecker } from '../../checker.ts';
 import type { CheckedReplica, CheckedWorld } from './checked.ts';
 import { nameOf } from './causality.ts';
-import { publishedKey } from '../../../space/readers/omissions.ts';
 
 const invariant = 'the same batches give the same text';
 const remembered = 100_000;
@@ -21,7 +20,7 @@ export function shownBy({ mirrors }: CheckedReplica): number {
 /** A reader at a floor whose states have not arrived shows what it showed before, or nothing (READER6). */
 function lacksStates({ replica }: CheckedReplica): boolean {
   const { floor } = replica.batchLog;
-  return floor !== undefined && !replica.document(floor.hash).root.has(publishedKey);
+  return floor !== undefined && !replica.document(floor.hash).root.has('published');
 }
 
 export class Convergence implements SyncChecker<CheckedReplica> {

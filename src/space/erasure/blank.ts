@@ -33,7 +33,7 @@ import type { TreeOp } from '../../crdt/tree/messages.ts';
 import { Tree } from '../../crdt/tree/tree.ts';
 import { valueKey, type Value } from '../../crdt/value.ts';
 import { counterpartOf, erasedNameOf, isErasedName } from '../../replica/documents/erased-names.ts';
-import { cellIn, cellOf, isNoDeletion } from '../values/cells.ts';
+import { authorIn, cellIn, cellOf, isNoDeletion, writesIn } from '../values/cells.ts';
 import { isReplaced, keyOf } from '../values/slots.ts';
 import { blankYjs } from './blank-yjs.ts';
 import { hashOf } from '../../replica/documents/note-id.ts';
@@ -41,7 +41,9 @@ import { isSame, shownMarksOf } from './contents.ts';
 import { editsOf } from './offer.ts';
 import { documentChange, textChange, type Change } from './operations.ts';
 import { isCurrentFactOf } from './described.ts';
-import { keptCharacters, keptValue } from './kept-values.ts';
+import { keptCharacters, keptValue, shownText } from './kept-values.ts';
+import { authorOf, seedOf } from '../values/seeds.ts';
+import { blankValue } from '../../crdt/document/blank.ts';
 
 const isValue = ({ value }: MVSetOp): boolean =>
   value !== null && isNoDeletion((value as readonly Value[])[3] as string | undefined);
@@ -81,6 +83,7 @@ export class Blanker {
   readonly #gone = new Map<Container, boolean>();
   /** The keys of the app's own documents are ids, and an absent device's edit may bring one back. */
   readonly #erasesKeys: boolean;
+  readonly #shown = new Map<Container, Text | undefined>();
   readonly #marks = new Map<Text, Set<string>>();
   /** By an addition to an OR-Set: its author's earlier addition of that value, which it has replaced. */
   readonly #replaced = new Map<string, OpId>();
@@ -129,6 +132,30 @@ export class Blanker {
           last.set(author + element, op.id);
         }
       }
+  }
+
+  /**
+   * A late plain string must be compared with the seed as it was (FIELD4). The device that carries it still has that
+   * in `old`, the changes of the earlier generation. This puts it into the document, from which it is blanked again.
+   */
+  restoreSeeds(lacking: readonly Change[], old: readonly Change[]): void {
+    const writesOf = (changes: readonly Change[]) =>
+      editsOf(changes).filter(({ container }) => container.kind === registerKind.code);
+    let earlier: Map<Container | undefined, EditEntry[]> | undefined;
+    for (const register of new Set(writesOf(lacking).map(({ container }) => this.#find(container)))) {
+      const cell = cellOf(register);
+      if (cell?.rivals === undefined) continue;
+      earlier ??= Map.groupBy(writesOf(old), ({ container }) => this.#find(container));
+      const seed = (earlier.get(register) ?? [])
+        .flatMap(({ ops }) => ops as readonly MVSetOp[])
+        .map(({ value }) => [cellIn(value)?.value].flat().at(-1))
+        .find(one => typeof one === 'string' && authorOf(one) === authorIn(cell));
+      for (const { dot, value } of typeof seed === 'string' ? writesIn(register) : []) {
+        const write = cellIn(value);
+        if (write?.type === 'text' && authorIn(write) === authorIn(cell))
+          blankValue(register?.loadedLeaf, dot, [...seedOf(seed as string), write.patch ?? null]);
+      }
+    }
   }
 
   blank(change: Change): Change {
@@ -244,8 +271,11 @@ export class Blanker {
       return (ops as readonly GSetOp[]).map(op =>
         this.#isCurrentFact(op.value) ? op : { ...op, value: hashOf('') },
       );
-    if (leaf instanceof Text)
-      return (ops as readonly TextOp[]).map(op => this.#textOp(isGone ? undefined : leaf, op));
+    if (found !== undefined && leaf instanceof Text) {
+      const text = isGone ? undefined : (this.#shown.get(found) ?? shownText(found));
+      this.#shown.set(found, text);
+      return (ops as readonly TextOp[]).map(op => this.#textOp(text, op));
+    }
     if (leaf instanceof List)
       return (ops as readonly ListOp[]).map(op => this.#listOp(isGone ? undefined : leaf, op));
     if (leaf instanceof ORSet)

@@ -15,7 +15,7 @@ import { isErasedName } from '../../replica/documents/erased-names.ts';
 import { updatesMap } from '../yjs/names.ts';
 import { isReplaced } from '../values/slots.ts';
 import { cellOf } from '../values/cells.ts';
-import { keptValue } from './kept-values.ts';
+import { keptValue, shownText } from './kept-values.ts';
 
 export const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && valueKey(a) === valueKey(b));
@@ -32,8 +32,10 @@ export const treesOf = (document: Document): [name: string, tree: DocumentTree][
     .map(key => [key, document.tree(key)]);
 
 function shownBy(leaf: unknown, container?: Container): unknown {
-  if (leaf instanceof Text)
-    return leaf.spans().map(({ from, to, marks }) => [leaf.slice(from, to), ...marks]);
+  if (leaf instanceof Text) {
+    const text = container ? shownText(container) : leaf;
+    return text.spans().map(({ from, to, marks }) => [text.slice(from, to), ...marks]);
+  }
   if (leaf instanceof List)
     return container?.parent?.id.key === updatesMap && /^[\w-]{12}$/.test(container.id.key)
       ? leaf.length

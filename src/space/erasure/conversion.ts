@@ -141,7 +141,7 @@ export class Conversion {
     const changes = { old: byDocument(old), current: byDocument(current), lacking: byDocument(lacking) };
     if (!isBase) deleteCopies(merged, space, changes);
     while (merged.hasPending) this.deletions.push(merged.drainPending());
-    yield* this.#blank(changes.current, changes.lacking, space);
+    yield* this.#blank(changes, space);
     if (lacking.some(isUnknown) || space.hasUnknownKind) this.isBlanked = false;
     const changesOf = (id: DocumentId) => {
       const known = shared.get(id) ?? [];
@@ -220,8 +220,7 @@ export class Conversion {
   }
 
   *#blank(
-    current: Map<DocumentId, Change[]>,
-    lacking: Map<DocumentId, Change[]>,
+    { old, current, lacking }: Record<'old' | 'current' | 'lacking', Map<DocumentId, Change[]>>,
     space: Described,
   ): Generator<void, void> {
     const { merged } = this;
@@ -236,6 +235,7 @@ export class Conversion {
         space.kindOf(id),
         current.size === 0,
       );
+      blanker.restoreSeeds(changes, old.get(id) ?? []);
       const blanked: Change[] = [];
       for (const change of joined(changes)) {
         blanked.push(blanker.blank(change));

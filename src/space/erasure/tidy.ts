@@ -13,11 +13,13 @@ import { mapCode } from '../../crdt/document/kinds.ts';
 import { erasedNameOf, isErasedName } from '../../replica/documents/erased-names.ts';
 import { noteIdOf } from '../../replica/documents/note-id.ts';
 import { guestErasures } from '../../services/guest-links/erasing.ts';
-import { isCollection, liveIds, partsOf } from '../values/collection-layout.ts';
+import { collectionKeys, isCollection, liveIds, partsOf } from '../values/collection-layout.ts';
 import { idsIn, mentionsIn } from './contents.ts';
 import { ofDeletedNodes, type Described } from './described.ts';
 import { filesOfTrash } from './files-of-trash.ts';
 import { tidySubdocuments } from './yjs-subdocuments.ts';
+import { mergeRivals } from '../values/converted-text.ts';
+import { unmergedCellOf } from './kept-values.ts';
 
 /** In place of the time of a file's deletion. */
 export const erasedFile = 0;
@@ -121,6 +123,12 @@ function tidyCollections(editor: Editor, id: DocumentId): void {
       if (!live.has(order.get(index))) editor.transact(id, () => void order.delete(index));
     // Also what an absent device has written into a record that an earlier erasure removed.
     for (const key of records.keys()) if (!live.has(key)) editor.transact(id, () => void records.delete(key));
+    // What a plain string has deleted from a text is blanked, so it must never show again.
+    for (const record of document.containers.child(name, mapCode)?.child(collectionKeys.records, mapCode)?.sortedChildren() ?? [])
+      for (const text of live.has(record.id.key) ? [...record.sortedChildren()] : []) {
+        const cell = unmergedCellOf(text);
+        if (cell) editor.transact(id, now => mergeRivals(now, text, cell, false));
+      }
     // A hash stays, so that `ensure` never adds the record again.
     for (const flag of deleted.values().filter(one => !isErasedName(one)))
       editor.transact(id, () => {

@@ -30,11 +30,12 @@ import { blankYjs } from '../erasure/blank-yjs.ts';
 import { idsIn, isSame, shownMarksOf, treesOf } from '../erasure/contents.ts';
 import { containersAt, isCurrentFactOf, ofDeletedNodes, type Described } from '../erasure/described.ts';
 import { conflictType } from '../pages/conflicts.ts';
-import { cellIn, cellOf, writesIn } from '../values/cells.ts';
+import { cellIn, cellOf, writesIn, type Cell } from '../values/cells.ts';
 import { collectionKeys, isCollection, isRandomId, liveIds, partsOf } from '../values/collection-layout.ts';
 import { isReplaced } from '../values/slots.ts';
 import { hiddenName } from './omissions.ts';
-import { keptValue } from '../erasure/kept-values.ts';
+import { keptValue, shownText, unmergedCellOf } from '../erasure/kept-values.ts';
+import { authorOf } from '../values/seeds.ts';
 
 /** Deleted content that a writer can bring back. */
 export interface Hidden {
@@ -211,7 +212,7 @@ function* hiddenInMap(document: Document, container: Container, isProgram: boole
     if (!child.present || isReplaced(child)) yield dropped(document, child);
     const leaf = child.leaf(document.context);
     if (child.id.kind === mapCode) yield* hiddenInMap(document, child, isProgram);
-    else if (leaf instanceof Text) yield* marksIn(leaf, nameOf(child));
+    else if (leaf instanceof Text) yield* [...marksIn(leaf, nameOf(child)), ...unmergedIn(child)];
     else if (leaf instanceof Tree) yield* hiddenInTree(leaf, child, isProgram);
     else if (leaf instanceof ClearableRegister) yield* overwrittenIn(child);
   }
@@ -255,10 +256,21 @@ function* overwrittenIn(container: Container): Iterable<Hidden> {
     const value = keptValue(container, cellIn(held)) ?? null;
     if (isSame(written, value)) continue;
     const hide = (): void => blankValue(container.loadedLeaf, dot, value);
-    // Deleting more of a text's seed gives readers nothing that they lack.
-    const content = cell?.type === 'text' ? '' : valueKey(value);
+    // Deleting more of a text's seed gives readers nothing that they lack. Another rival needs another patch.
+    const content = cell?.type === 'text' ? rivalsOf(cell) : valueKey(value);
     yield { name: nameOf(container, opKey(dot)), content, isAlwaysHidden: true, hide };
   }
+}
+
+const rivalsOf = ({ rivals = [] }: Cell): string =>
+  rivals.map(({ stamp }) => `${String(stamp.wallMs)}.${String(stamp.logical)}`).join();
+
+/** What a write beside a converted text has deleted from it, while the merge is not stored. */
+function* unmergedIn(text: Container): Iterable<Hidden> {
+  const cell = unmergedCellOf(text);
+  if (cell === undefined) return;
+  const merged = (): void => text.setLeaf(shownText(text, authorOf('reader', rivalsOf(cell))));
+  yield { name: nameOf(text, 'rivals'), content: rivalsOf(cell), isAlwaysHidden: true, hide: merged };
 }
 
 /** Such as the target of a link whose text is deleted. */

@@ -26,6 +26,8 @@ export interface Cell {
   readonly isRanked?: boolean;
   /** For a text: the concurrent writes that are yet to be merged into it, the latest last. */
   readonly rivals?: readonly WrittenCell[];
+  /** Of a plain string beside a text, or in that text's cell: the seed's author, the string's stamp, and splices (patches.ts). */
+  readonly patch?: readonly Value[] | undefined;
 }
 
 /** @internal */
@@ -38,6 +40,9 @@ export const firstStamp: HybridTime = { wallMs: 0, logical: 0 };
 const letters = { value: 'v', revival: 'r', deleted: 'd', shared: 's', text: 't' } as const;
 /** Any writer can store any tag, and a generation becomes part of a key. */
 const tagPattern = /^[vrdsVRST][\w.-]{0,28}$/;
+
+/** Begins `[patchedMark, string, patch]`, which stands for that string. Stored. */
+export const patchedMark = '\0\0patched';
 
 /** @internal */
 export const isNoDeletion = (tag: string | undefined): boolean => tag?.startsWith(letters.deleted) !== true;
@@ -93,9 +98,13 @@ export function cellIn(held: Value): WrittenCell | undefined {
         : letter === letters.text
           ? 'text'
           : 'value';
+  const parts = Array.isArray(value) ? (value as readonly Value[]) : [];
+  const [first, string, patch] = parts;
+  const isPatched = (type === 'text' || first === patchedMark) && Array.isArray(patch);
   return {
     type,
     value,
+    ...(isPatched && { value: type === 'text' ? parts.slice(0, 2) : (string ?? null), patch }),
     stamp,
     generation: tag.slice(1),
     isRevival: letter === letters.revival,
@@ -107,8 +116,11 @@ export function cellIn(held: Value): WrittenCell | undefined {
 export const outranks = (deletion: Cell | undefined, { isRanked, stamp = firstStamp }: Cell): boolean =>
   isRanked === true && compareHybridTime(deletion?.stamp ?? firstStamp, stamp) > 0;
 
-/** Of a seed. Its characters may differ between two writes, since an erasure blanks the deleted ones. */
-const authorIn = ({ value }: Cell): Value | undefined => [value].flat()[0];
+/**
+ * Of a seed. Its characters may differ between two writes, since an erasure blanks the deleted ones.
+ * @internal
+ */
+export const authorIn = ({ value }: Cell): Value | undefined => [value].flat()[0];
 
 /**
  * Of concurrent writes, the latest value. It wins over deletions, which have not seen it. A text wins over plain values.
@@ -129,7 +141,12 @@ export function winnerOf(writes: readonly { readonly value: Value }[]): WrittenC
       ? cell.generation === text.generation && authorIn(cell) !== authorIn(text)
       : cell === last && typeof cell.value === 'string' && (!cell.isRanked || outranks(cell, text)),
   );
-  return rivals.length > 0 ? { ...text, rivals } : text;
+  const patched = (rival: WrittenCell): WrittenCell => {
+    const start = [authorIn(text), rival.stamp.wallMs, rival.stamp.logical];
+    const holder = [rival, ...values].find(({ patch }) => start.every((part, at) => patch?.[at] === part));
+    return { ...rival, patch: holder?.patch };
+  };
+  return rivals.length > 0 ? { ...text, rivals: rivals.map(patched) } : text;
 }
 
 /** @internal */

@@ -16,9 +16,9 @@ import { insertOp, type IdRange } from '../../crdt/text/messages.ts';
 import { sharedInsertOp } from '../../crdt/text/shared-insert.ts';
 import { shownPositions } from '../../crdt/text/shown-positions.ts';
 import type { Text } from '../../crdt/text/text.ts';
-import { diffText } from '../text-diff.ts';
 import type { Cell } from './cells.ts';
-import { authorOf, seedIn, type Seed } from './seeds.ts';
+import { splicesOf } from './patches.ts';
+import { seedIn, type Seed } from './seeds.ts';
 
 /**
  * Deletes those of these characters that are shown.
@@ -55,10 +55,10 @@ export function insertShared(
 }
 
 /**
- * Merges what was written beside the conversion `cell` into its text.
+ * Merges what was written beside the conversion `cell` into its text. Without `inserts`, only what that has deleted.
  * @internal
  */
-export function mergeRivals(document: Document, container: Container, { value, rivals = [] }: Cell): void {
+export function mergeRivals(document: Document, container: Container, { value, rivals = [] }: Cell, inserts = true): void {
   const text = container.leaf(document.context) as Text;
   const [author, seed] = seedIn(text, value);
   const idAt = (at: number) => (at >= 0 && at < seed.length ? opId(author, at) : undefined);
@@ -69,12 +69,9 @@ export function mergeRivals(document: Document, container: Container, { value, r
       deleteShown(document, container, { target: opId(other, 0), length });
       continue;
     }
-    let grown = 0;
-    for (const { from, to, insert } of diffText(seed, rival.value)) {
-      const end = to - grown;
-      insertShared(document, container, [authorOf(author, end, insert), insert], idAt(end), idAt(end - 1));
-      deleteShown(document, container, { target: opId(author, from - grown), length: to - from });
-      grown += insert.length - (to - from);
+    for (const [from, to, ...inserted] of splicesOf(text, [author, seed], rival)) {
+      if (inserts) insertShared(document, container, inserted, idAt(to), idAt(to - 1));
+      deleteShown(document, container, { target: opId(author, from), length: to - from });
     }
   }
 }
@@ -86,9 +83,10 @@ export function mergeRivals(document: Document, container: Container, { value, r
 export function editedCopy(
   stored: Container | undefined,
   edit: (document: Document, copy: Container) => void,
+  replicaId = 'f'.repeat(32),
 ): Container {
   const document = new Document(
-    logContext('f'.repeat(32), () => 0),
+    logContext(replicaId, () => 0),
     { history: false },
   );
   const copy = document.containers.ensureChild('', textKind.code);

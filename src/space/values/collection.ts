@@ -318,7 +318,8 @@ export class Collection<Item extends { readonly id: string } = AnyRecord, Input 
   }
   #textAt(id: string, name: string): DocumentText {
     checkKey(name);
-    return new DocumentText(new RecordTextBinding(this.#host, this.#record(id).binding, name));
+    const byDefault = () => (this.get(id) as AnyRecord | undefined)?.[this.#lens?.fieldOf(name) ?? name];
+    return new DocumentText(new RecordTextBinding(this.#host, this.#record(id).binding, name, byDefault));
   }
   #storedName(field: string): string {
     const name = this.#lens === undefined ? field : this.#lens.storedNameOf(field);
@@ -346,11 +347,12 @@ export class Collection<Item extends { readonly id: string } = AnyRecord, Input 
       if (typeof value === 'string' && (isText || this.#texts.includes(field))) {
         if (value === before) continue;
         const text = isNew ? record.text(name) : this.#textAt(id, name);
-        for (const { from, to, insert } of diffText(typeof before === 'string' ? before : '', value)) {
+        const shown = isNew ? '' : text.toString();
+        for (const { from, to, insert } of diffText(shown, value)) {
           if (to > from) text.delete(from, to - from);
           if (insert !== '') text.insert(from, insert);
         }
-        if (typeof before !== 'string' && value === '') text.touch();
+        if (typeof before !== 'string' && value === shown) text.touch();
         continue;
       }
       // An undo restores the text alone, so it must have what was written beside it.

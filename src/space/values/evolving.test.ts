@@ -220,6 +220,23 @@ describe('a schema', () => {
     expect(ana.toJSON()).toBe(snapshot);
   });
 
+  test('[FIELD2] a default is the seed of a text', async () => {
+    const { ana, bo, part, sync } = await devices();
+    const schema = z.object({ notes: z.string().default('todo') });
+    const of = (document: SpaceDocument) => document.collection('sites', { schema, texts: ['notes'] });
+    const [typed, updated, emptied] = [of(ana).add({}), of(ana).add({}), of(ana).add({})];
+    await sync();
+    part();
+    expect([of(ana).text(typed, 'notes').toString(), plain(ana).get(typed)]).toEqual(['todo', { id: typed }]);
+    of(ana).text(typed, 'notes').insert(4, '!');
+    of(bo).text(typed, 'notes').insert(0, '?');
+    of(ana).update(updated, { notes: 'A todo' });
+    of(bo).update(updated, { notes: 'todo B' });
+    of(bo).update(emptied, { notes: '' });
+    await sync();
+    expect(of(ana).toJSON().map(({ notes }) => notes)).toEqual(['?todo!', 'A todo B', '']);
+  });
+
   test('reading never throws, and bad options do', async () => {
     const { ana } = await devices();
     plain(ana).add({ title: 'a' });

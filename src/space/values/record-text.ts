@@ -7,7 +7,7 @@ import { firstStamp, writeCell } from './cells.ts';
 import { editedCopy, insertShared, mergeRivals } from './converted-text.ts';
 import type { CollectionHost } from './collection.ts';
 import { PathBinding } from './path-binding.ts';
-import { seedOf } from './seeds.ts';
+import { seedOf, type Seed } from './seeds.ts';
 import { storedKeyOf } from './slots.ts';
 
 /** @internal */
@@ -15,19 +15,29 @@ export class RecordTextBinding extends PathBinding {
   readonly #host: CollectionHost;
   readonly #record: PathBinding;
   readonly #field: string;
+  /** What the schema shows while the field is absent. */
+  readonly #default: () => unknown;
 
-  constructor(host: CollectionHost, record: PathBinding, field: string) {
+  constructor(host: CollectionHost, record: PathBinding, field: string, byDefault: () => unknown) {
     super(record.host, record, field, textKind.code);
     this.#host = host;
     this.#record = record;
     this.#field = field;
+    this.#default = byDefault;
+  }
+
+  get #seed(): Seed {
+    const { kind, base } = this.slot;
+    const shown = kind === undefined ? this.#default() : base;
+    return seedOf(typeof shown === 'string' ? shown : '');
   }
 
   /** Stores what the field shows in a text. Undefined if it is stored so. */
   get #conversion(): ((document: Document, text: Container) => void) | undefined {
-    const { kind, cell, base } = this.slot;
+    const { kind, cell } = this.slot;
     if (kind === 'text') return cell?.rivals && ((document, text) => mergeRivals(document, text, cell));
-    return (document, text) => insertShared(document, text, seedFor(base));
+    const seed = this.#seed;
+    return (document, text) => insertShared(document, text, seed);
   }
 
   override get container(): Container {
@@ -52,7 +62,7 @@ export class RecordTextBinding extends PathBinding {
   }
 
   #writeCell(): void {
-    const { kind, cell, base } = this.slot;
+    const { kind, cell } = this.slot;
     const record = this.#record.container;
     const isUsed = (key: string): boolean =>
       [key, erasedNameOf(key)].some(one => record.child(one, textKind.code)?.edited);
@@ -60,7 +70,7 @@ export class RecordTextBinding extends PathBinding {
     while (isUsed(storedKeyOf(this.#field, String(attempt)))) attempt++;
     const stamp =
       cell?.rivals?.findLast(({ value }) => typeof value === 'string')?.stamp ?? cell?.stamp ?? firstStamp;
-    const text = kind === 'text' && cell ? cell : { value: seedFor(base), generation: String(attempt) };
+    const text = kind === 'text' && cell ? cell : { value: this.#seed, generation: String(attempt) };
     writeCell(this.document, record.ensureChild(this.#field, registerKind.code), {
       ...text,
       type: 'text',
@@ -69,5 +79,3 @@ export class RecordTextBinding extends PathBinding {
     });
   }
 }
-
-const seedFor = (base: unknown) => seedOf(typeof base === 'string' ? base : '');

@@ -214,12 +214,15 @@ export class Collection<Item extends { readonly id: string } = AnyRecord, Input 
     if (lens?.schema !== undefined) {
       const stored = this.#view.get(id) as AnyRecord;
       const { record, issues } = lens.verdictOf(stored);
-      // A default that was read and passed back is no edit.
+      const given = lens.renamed(stored);
+      // A default is stored once it is given, since another version may have another.
       const isChanged = ([field, value]: [string, unknown]): boolean =>
-        value === undefined || (value !== record[field] && !isEqual(record[field], storable(value as Value)));
+        value === undefined ||
+        !Object.hasOwn(given, field) ||
+        (value !== record[field] && !isEqual(record[field], storable(value as Value)));
       changed = Object.fromEntries(Object.entries(fields).filter(isChanged));
       // An invalid record can be repaired field by field.
-      this.#validate({ ...lens.renamed(stored), ...changed, id }, issues && changed);
+      this.#validate({ ...given, ...changed, id }, issues && changed);
     }
     this.#host.atomically(() => this.#write(id, changed));
     return true;

@@ -154,7 +154,7 @@ describe('a schema', () => {
       const id = tasks.add({ title: 'Milk' });
       expect(() => tasks.update(id, { tags: [1 as never] })).toThrow('tags.0: ');
       expect(() => tasks.update(id, { title: undefined as never })).toThrow('title: ');
-      tasks.update(id, { ...tasks.get(id), title: 'Tea' });
+      tasks.update(id, { title: 'Tea' });
       expect([ana.toJSON(), plain(ana).toJSON()]).toEqual([
         { sites: [{ id, title: 'Tea', tags: [] }] },
         [{ id, title: 'Tea' }],
@@ -235,6 +235,15 @@ describe('a schema', () => {
     of(bo).update(emptied, { notes: '' });
     await sync();
     expect(of(ana).toJSON().map(({ notes }) => notes)).toEqual(['?todo!', 'A todo B', '']);
+  });
+
+  test('[SCHEMA1] a value that equals the default is stored', async () => {
+    const { ana } = await devices();
+    const schema = z.object({ urgent: z.boolean().default(false), notes: z.string().default('todo') });
+    const tasks = ana.collection('sites', { schema, texts: ['notes'] });
+    const id = tasks.add({});
+    tasks.update(id, { urgent: false, notes: 'todo' });
+    expect(plain(ana).get(id)).toEqual({ id, urgent: false, notes: 'todo' });
   });
 
   test('reading never throws, and bad options do', async () => {

@@ -66,7 +66,12 @@ function patchFor(
   const rival = cell.rivals?.find(({ type }) => type !== 'text');
   if (rival === undefined) return undefined;
   const seed = seedIn(text, cell.value);
-  const splices = splicesOf(text, seed, rival).map(([from, to, by, insert]) => [from, to, by, kept(by, insert)]);
+  const splices = splicesOf(text, seed, rival).map(([from, to, by, insert]) => [
+    from,
+    to,
+    by,
+    kept(by, insert),
+  ]);
   return [seed[0], rival.stamp.wallMs, rival.stamp.logical, ...splices];
 }
 

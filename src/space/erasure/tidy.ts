@@ -124,7 +124,10 @@ function tidyCollections(editor: Editor, id: DocumentId): void {
     // Also what an absent device has written into a record that an earlier erasure removed.
     for (const key of records.keys()) if (!live.has(key)) editor.transact(id, () => void records.delete(key));
     // What a plain string has deleted from a text is blanked, so it must never show again.
-    for (const record of document.containers.child(name, mapCode)?.child(collectionKeys.records, mapCode)?.sortedChildren() ?? [])
+    for (const record of document.containers
+      .child(name, mapCode)
+      ?.child(collectionKeys.records, mapCode)
+      ?.sortedChildren() ?? [])
       for (const text of live.has(record.id.key) ? [...record.sortedChildren()] : []) {
         const cell = unmergedCellOf(text);
         if (cell) editor.transact(id, now => mergeRivals(now, text, cell, false));

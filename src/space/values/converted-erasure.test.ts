@@ -5,7 +5,10 @@ import { story, type Person } from '../readers/committee.testing.ts';
 
 const plain = ({ space }: Person) => space.document('d').collection('r');
 const texts = ({ space }: Person) => space.document('d').collection('r', { texts: ['t'] });
-const shown = (person: Person) => plain(person).toJSON().map(({ t }) => t);
+const shown = (person: Person) =>
+  plain(person)
+    .toJSON()
+    .map(({ t }) => t);
 
 type Edit = (string: string) => string;
 const seed = 'one zebra two okapi three';

@@ -106,7 +106,7 @@ describe('undo', () => {
     bo.list('items').insert(0, 'tea');
     bo.map('note').set('title', 'by Bo');
     await agree();
-    expect([ana.undo(), ana.undo()]).toEqual([true, false]);
+    expect([ana.undo(), ana.undo(), ana.undo()]).toEqual([true, true, false]);
     await agree();
     expect(bo.toJSON()).toEqual({ items: ['tea'], note: { title: 'by Bo' } });
   });

@@ -5,6 +5,7 @@
  * A device that has not seen the conversion may still write a plain string. Its difference from the seed is merged in
  * the same way, so any number of devices can do that. Readers do it in a copy, and the next edit stores it.
  */
+import type { ReplicaId } from '../../base/ids.ts';
 import { opId, type OpId } from '../../crdt/context.ts';
 import type { Container } from '../../crdt/document/container.ts';
 import { Document } from '../../crdt/document/document.ts';
@@ -16,9 +17,11 @@ import { insertOp, type IdRange } from '../../crdt/text/messages.ts';
 import { sharedInsertOp } from '../../crdt/text/shared-insert.ts';
 import { shownPositions } from '../../crdt/text/shown-positions.ts';
 import type { Text } from '../../crdt/text/text.ts';
-import type { Cell } from './cells.ts';
+import { diffText } from '../text-diff.ts';
+import { cellOf, type Cell } from './cells.ts';
 import { splicesOf } from './patches.ts';
 import { seedIn, type Seed } from './seeds.ts';
+import { storedKeyOf } from './slots.ts';
 
 /**
  * Deletes those of these characters that are shown.
@@ -58,7 +61,12 @@ export function insertShared(
  * Merges what was written beside the conversion `cell` into its text. Without `inserts`, only what that has deleted.
  * @internal
  */
-export function mergeRivals(document: Document, container: Container, { value, rivals = [] }: Cell, inserts = true): void {
+export function mergeRivals(
+  document: Document,
+  container: Container,
+  { value, rivals = [] }: Cell,
+  inserts = true,
+): void {
   const text = container.leaf(document.context) as Text;
   const [author, seed] = seedIn(text, value);
   const idAt = (at: number) => (at >= 0 && at < seed.length ? opId(author, at) : undefined);
@@ -73,6 +81,71 @@ export function mergeRivals(document: Document, container: Container, { value, r
       if (inserts) insertShared(document, container, inserted, idAt(to), idAt(to - 1));
       deleteShown(document, container, { target: opId(author, from), length: to - from });
     }
+  }
+}
+
+/**
+ * Takes back the plain write of `written` over `before`, if that has since become part of the text under `register`.
+ * @internal
+ */
+export function retractFromText(
+  document: Document,
+  register: Container,
+  written?: Cell,
+  before?: Cell,
+): void {
+  const cell = cellOf(register);
+  if (cell?.type !== 'text' || typeof written?.value !== 'string' || before?.type === 'text') return;
+  const container = register.parent?.child(storedKeyOf(register.id.key, cell.generation), textKind.code);
+  if (container === undefined) return;
+  const text = container.leaf(document.context) as Text;
+  const [author, seed] = seedIn(text, cell.value);
+  const rangeOf = (by: ReplicaId, from: number, to: number): IdRange => ({
+    target: opId(by, from),
+    length: to - from,
+  });
+  const positionsOf = (ranges: IdRange[]) =>
+    shownPositions(
+      text,
+      ranges.filter(({ length }) => length > 0),
+    );
+  /** The characters of `written`, in order. */
+  const parts: IdRange[] = [];
+  let last = 0;
+  for (const [from, to, by, insert] of splicesOf(text, [author, seed], written)) {
+    const isMerged =
+      insert === '' ? positionsOf([rangeOf(author, from, to)]).length === 0 : text.tree.agents.get(by)?.end;
+    if (!isMerged) return;
+    parts.push(rangeOf(author, last, from), rangeOf(by, 0, insert.length));
+    last = to;
+  }
+  parts.push(rangeOf(author, last, seed.length));
+  /** Where the text shows this stretch of `written`. */
+  const shownOf = (from: number, to: number) => {
+    let end = 0;
+    return positionsOf(
+      parts.map(({ target: { replicaId, counter }, length }) => {
+        const start = end;
+        end += length;
+        return rangeOf(
+          replicaId,
+          counter + Math.max(from, start) - start,
+          counter + Math.min(to, end) - start,
+        );
+      }),
+    );
+  };
+  const handle = new DocumentText(new FixedBinding(document, container));
+  let grown = 0;
+  for (const { from, to, insert } of diffText(
+    written.value,
+    typeof before?.value === 'string' ? before.value : '',
+  )) {
+    const shown = shownOf(from - grown, to - grown).toSorted((a, b) => b.from - a.from);
+    const at = shown.at(-1)?.from ?? shownOf(0, from - grown).at(-1)?.to ?? 0;
+    for (const run of shown) handle.delete(run.from, run.to - run.from);
+    if (insert !== '') handle.insert(at, insert);
+    grown += insert.length - (to - from);
   }
 }
 

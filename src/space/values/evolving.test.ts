@@ -116,6 +116,36 @@ describe('a field that becomes a text', () => {
     await expectNotes(notes);
   });
 
+  test('[REVERT5] an undo takes back one step, also an overwritten or a converted one', async () => {
+    const { ana, bo, sync } = await devices();
+    for (const [hers, undone] of [
+      [plain, 'ANA one BO 👍'],
+      [texts, 'ANA one two'],
+    ] as const) {
+      const id = plain(bo).add({ notes: 'one two' });
+      plain(bo).update(id, { notes: 'one BO 👍' });
+      await sync();
+      hers(ana).update(id, { notes: 'ANA one BO 👍' });
+      await sync();
+      expect(bo.undo()).toBe(true);
+      await sync();
+      expect(plain(ana).get(id)?.notes).toBe(undone);
+      bo.redo();
+      expect(plain(bo).get(id)?.notes).toBe('ANA one BO 👍');
+    }
+  });
+
+  test('[REVERT5] an undo takes back a plain string whose merge is stored', async () => {
+    const { ana, bo, id, expectNotes } = await withSite();
+    texts(ana).text(id, 'notes').insert(0, '!');
+    plain(bo).update(id, { notes: 'Roof leaks badly. Door works.' });
+    await expectNotes('!Roof leaks badly. Door works.');
+    texts(ana).text(id, 'notes').insert(0, '!');
+    await expectNotes('!!Roof leaks badly. Door works.');
+    bo.undo();
+    await expectNotes('!!Roof leaks. Door sticks.');
+  });
+
   test('a removed text begins empty again, and a rolled back conversion leaves nothing', async () => {
     const { ana, id, expectNotes } = await withSite();
     const fail = () =>
@@ -234,7 +264,11 @@ describe('a schema', () => {
     of(bo).update(updated, { notes: 'todo B' });
     of(bo).update(emptied, { notes: '' });
     await sync();
-    expect(of(ana).toJSON().map(({ notes }) => notes)).toEqual(['?todo!', 'A todo B', '']);
+    expect(
+      of(ana)
+        .toJSON()
+        .map(({ notes }) => notes),
+    ).toEqual(['?todo!', 'A todo B', '']);
   });
 
   test('[SCHEMA1] a value that equals the default is stored', async () => {

@@ -23,8 +23,8 @@ import type { TextChange, TextOp } from '../../crdt/text/messages.ts';
 import type { Text } from '../../crdt/text/text.ts';
 import { TextUndo } from '../../crdt/undo/text-undo.ts';
 import type { Value } from '../../crdt/value.ts';
-import { firstStamp, heldFor, winnerOf, writesIn } from './cells.ts';
-import { deleteShown } from './converted-text.ts';
+import { cellIn, firstStamp, heldFor, winnerOf, writesIn } from './cells.ts';
+import { deleteShown, retractFromText } from './converted-text.ts';
 import { editCopies, indexesOf, isCopiesKey } from './restored-items.ts';
 import { rankAt, withdraw, writeRanked } from './outranked-writes.ts';
 
@@ -32,8 +32,8 @@ import { rankAt, withdraw, writeRanked } from './outranked-writes.ts';
 export interface Step {
   /** What it may write, to keep transactions below their limit. */
   readonly value?: Value | undefined;
-  /** Takes the document each time, because a fork of the log replaces it. Returns true if somebody else has done the same. */
-  run(document: Document): unknown;
+  /** Takes the document each time, because a fork of the log replaces it. */
+  run(document: Document): void;
 }
 /** Called after the edit. The steps are run from last to first. */
 type Steps = (ops: ReturnType<LocalEdit['run']>) => readonly Step[];
@@ -111,15 +111,9 @@ export function inverseOf(document: Document, { container, changes }: LocalEdit)
           run(now) {
             const deleted = [{ id: idAfter(known.id, index), text: value }];
             const undo = new TextUndo(containerIn(now).leaf(now.context) as Text);
-            let isRestored = true;
             parent(now)
               .text(key)
-              .noteReverted(() => {
-                const reverted = undo.takeBack({ inserted: [], deleted, marked: [] });
-                isRestored = reverted === undefined;
-                return reverted;
-              });
-            return isRestored;
+              .noteReverted(() => undo.takeBack({ inserted: [], deleted, marked: [] }));
           },
         })),
       );
@@ -165,7 +159,11 @@ function retract(
   const writes = writesIn(container);
   // Somebody who has overwritten it and undone that now holds it.
   const equal = writes.filter(({ value }) => isEqual(withoutTag(value), withoutTag(written)));
-  if (equal.length === 0) return;
+  if (equal.length === 0) {
+    if (container.id.kind === registerKind.code)
+      retractFromText(document, container, cellIn(written), winnerOf(overwritten));
+    return;
+  }
   const others = equal.some(isOwn) ? [] : equal.map(({ dot }) => dot);
   const isCell = container.id.kind === registerKind.code;
   const cell = isCell ? winnerOf(overwritten) : undefined;
@@ -215,14 +213,13 @@ function inverseInList(
         const [id, gap] = [idAt(index), gapAt(index)];
         if (id === undefined) break;
         const value = listOf().get(index) ?? null;
-        const run = (now: Document): boolean => {
-          if (find(now, id) !== undefined) return true;
+        const run = (now: Document): void => {
+          if (find(now, id) !== undefined) return;
           const at = gap(now);
           listOf(now).insert(at, value);
           editCopies(now, containerIn(now))
             ?.gSet(opKey(id))
             .add(opKey(listOf(now).idAt(at)));
-          return false;
         };
         steps.push({ value, run });
       }

@@ -113,24 +113,22 @@ export class UndoStacks {
     if (this.#close('undo')) this.#stacks.redo = [];
   }
 
-  /** Reverts the last entry that still has an effect. `commit` runs its argument as one transaction. */
+  /** Reverts the last entry, even if that changes nothing. `commit` runs its argument as one transaction. */
   revert(direction: Direction, commit: (edits: (document: Document) => void) => void): boolean {
     this.#gesture = undefined;
-    for (let steps; (steps = this.#stacks[direction].pop()) !== undefined;) {
-      const left = steps;
-      const results = new Set<unknown>();
-      while (left.length > 0)
-        commit(document => {
-          for (let bytes = 0, step; (step = left.at(-1)) !== undefined; left.pop()) {
-            const isFirst = bytes === 0;
-            bytes += stepBytes + valueKey(step.value ?? null).length;
-            if (bytes > transactionBytes && !isFirst) return;
-            results.add(step.run(document));
-          }
-        });
-      if (this.#close(direction === 'undo' ? 'redo' : 'undo') || results.has(true)) return true;
-    }
-    return false;
+    const left = this.#stacks[direction].pop();
+    if (left === undefined) return false;
+    while (left.length > 0)
+      commit(document => {
+        for (let bytes = 0, step; (step = left.at(-1)) !== undefined; left.pop()) {
+          const isFirst = bytes === 0;
+          bytes += stepBytes + valueKey(step.value ?? null).length;
+          if (bytes > transactionBytes && !isFirst) return;
+          step.run(document);
+        }
+      });
+    this.#close(direction === 'undo' ? 'redo' : 'undo');
+    return true;
   }
 
   /** False if nothing was changed. */

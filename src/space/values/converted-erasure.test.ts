@@ -8,7 +8,7 @@ const texts = ({ space }: Person) => space.document('d').collection('r', { texts
 const shown = (person: Person) =>
   plain(person)
     .toJSON()
-    .map(({ t }) => t);
+    .map(({ t }) => t as string);
 
 type Edit = (string: string) => string;
 const seed = 'one zebra two okapi three';

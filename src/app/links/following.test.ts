@@ -93,6 +93,15 @@ const edits: [name: string, Keys, sections: string][] = [
   ['it is deleted', [[`‸${march}‸`, '{Backspace}']], 'gone Thirty Due'],
   ['it is deleted, and a namesake is added', [[`‸${march}‸`, '{Backspace}'], ...april], 'gone Thirty Due'],
   ['a namesake is added, and it is deleted', [...april, [`‸${march}‸`, '{Backspace}']], 'gone Thirty Due'],
+  [
+    'it is reworded, another gets its name, and it is deleted',
+    [
+      ['‸Fees‸', 'Dues'],
+      ['End‸', '\n## Fees\nNone'],
+      ['‸## Dues\n\n‸', '{Backspace}'],
+    ],
+    'Forty Thirty gone',
+  ],
   ['its deletion is undone', [[`‸${march}‸`, '{Backspace}{Mod-z}']], 'Forty Thirty Due'],
   [
     'it is deleted and typed again',

@@ -182,7 +182,9 @@ export class HeadingLinks {
     };
     // Its namesakes are pinned too, so that none of them is taken for its successor.
     const names = new Set(before.filter(hasShifted).map(({ title }) => slugOf(title)));
-    for (const { part, anchor } of before.filter(({ title }) => names.has(slugOf(title)))) {
+    const hasOthersName = ({ part, title }: LinkedHeading): boolean =>
+      part !== slugOf(title) && this.#pinOf(slugOf(title)) !== undefined;
+    for (const { part, anchor } of before.filter(one => names.has(slugOf(one.title)) || hasOthersName(one))) {
       const heading = followed(this.at(anchor));
       pins.set(erasedNameOf(part), heading ? this.#anchorOf(heading) : anchor);
     }

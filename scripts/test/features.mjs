@@ -60,7 +60,7 @@ export const FEATURES = [
   ['what readers get', 'space/readers', 'src/space/privacy.test.ts [READER1]'],
   ['removal', 'app/access', 'src/app/access/ws-locks.test.ts'],
   ['backups', 'space/backup', 'src/space/backup/backup-with-access.test.ts'],
-  ['safety notices', 'app/safety', 'src/app/status/notices.test.ts tips wait'],
+  ['safety notices', 'app/safety', 'src/app/status/notices.test.ts a tip waits'],
   ['lost devices', 'space/recovery', 'src/space/recovery/lost-device.test.ts [LOCK'],
   ['recovery codes', 'space/recovery', 'src/space/recovery/recovery.test.ts [LOCK31] five key rotations later'],
   ['erasing history', 'space/erasure', 'src/space/erasure/erasure.test.ts [ERASE3]'],

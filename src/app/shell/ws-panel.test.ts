@@ -87,8 +87,8 @@ describe('behaviour', () => {
     await expect.element(lines().nth(0)).toMatchTextContent('You');
     expect(lines().elements()).toHaveLength(2);
     await lines().nth(0).getByRole('button').click();
-    // The last one is now.
-    await expect.element(asItWas()).not.toBeInTheDocument();
+    // The newest opens like any other.
+    await expect.element(asItWas()).toBeVisible();
     await lines().nth(1).getByRole('button').click();
     await expect.element(asItWas()).toMatchTextContent('by Ana');
     // All of the first version is new.

@@ -56,6 +56,8 @@ export class Container {
   row = 0;
   #live: Map<ReplicaId, number> | undefined = undefined;
   #children: Children | undefined = undefined;
+  /** @internal The value is still that of `row`: since then, nobody has had it but by `loadedLeaf`, which is for reading. */
+  isLeafStored = false;
   /**
    * This and everything inside, by edits. It is built once a removal has looked at many containers
    * that it did not change.
@@ -110,6 +112,7 @@ export class Container {
     if (row > 0) this.#live = undefined;
     if (this.id.kind === registerKind.code) this.#leaf = undefined;
     this.stored = stored;
+    this.isLeafStored = true;
     this.row = row;
     this.edited = stored.count > 0;
   }
@@ -119,10 +122,6 @@ export class Container {
     this.#children = this.children;
     this.#leaf = this.loadedLeaf;
     this.stored = undefined;
-  }
-  /** @internal */
-  get hasBuiltChildren(): boolean {
-    return this.kind === undefined && this.#children !== undefined;
   }
   /** @internal Nothing of it has been built, so nothing in it has changed. */
   get isAsStored(): boolean {
@@ -141,11 +140,13 @@ export class Container {
 
   /** The value itself. Only if `kind` is known. */
   leaf(context: Context): unknown {
+    this.isLeafStored = false;
     return (this.#leaf ??= this.loadedLeaf ?? this.kind?.create(context));
   }
 
   /** Puts a loaded value in place. */
   setLeaf(value: unknown): void {
+    this.isLeafStored = false;
     this.#leaf = value;
   }
 
@@ -199,6 +200,7 @@ export class Container {
   touch(replicaId: ReplicaId, counter: number, note: NotePresence | undefined): void {
     const appears = note !== undefined && this.live.size === 0;
     this.edited = true;
+    this.isLeafStored = false;
     this.live.set(replicaId, counter);
     if (appears) note(this);
     // oxlint-disable-next-line typescript/no-this-alias
@@ -312,12 +314,20 @@ export class Container {
   /** By key in code units, then by kind. Everything is written in this order. */
   *sortedChildren(): IterableIterator<Container> {
     const { children } = this;
-    for (const key of [...children.keys()].sort()) {
-      const named = children.get(key);
-      if (named instanceof Container) yield named;
-      else yield* this.under(key);
-    }
+    for (const group of inGroups([...children.keys()]))
+      for (const key of group.sort()) {
+        const named = children.get(key);
+        if (named instanceof Container) yield named;
+        else yield* this.under(key);
+      }
   }
+}
+
+/** Many keys by their first code unit, ascending, so that no single sort takes long. */
+function inGroups(keys: string[]): string[][] {
+  if (keys.length < 2048) return [keys];
+  const groups = [...Map.groupBy(keys, key => key.charAt(0))];
+  return groups.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, group]) => group);
 }
 
 /** Causes come first, and every replica puts the same entries in the same order. */

@@ -24,8 +24,19 @@ export function encodeDocument(document: Document): Uint8Array<ArrayBuffer> {
   return atOnce(encodeDocumentInSteps(document));
 }
 
-/** @internal The document must not change between the steps. */
-export function* encodeDocumentInSteps(document: Document): Generator<void, Uint8Array<ArrayBuffer>> {
+/** Shrinking a smaller document is not worth its index. */
+const shrunkBytesMin = 16 * 1024;
+
+/**
+ * After an edit, no further step may follow. With `fail`, as for `openDocument`, it also frees most of a large document's
+ * memory: its registers are built again from the result when they are needed.
+ * @internal
+ */
+export function* encodeDocumentInSteps(
+  document: Document,
+  fail?: (reason: string) => never,
+  bytesMin = shrunkBytesMin,
+): Generator<void, Uint8Array<ArrayBuffer>> {
   const replicas = new Replicas(document.version);
   const columns = new StateWriter(replicas, document.context);
   yield* columns.addInside(document.containers, 0);
@@ -35,7 +46,19 @@ export function* encodeDocumentInSteps(document: Document): Generator<void, Uint
       .id(replicaId)
       .varUint(replicas.ends[place] as number)
       .varUint(document.times.get(replicaId) ?? 0);
-  return columns.finish(writer);
+  const rowsStart = writer.length;
+  const bytes = columns.finish(writer);
+  if (fail === undefined || bytes.length < bytesMin) return bytes;
+  yield;
+  const stored = new StoredRows(bytes, new Reader(bytes).again(rowsStart), replicas, document.context, fail);
+  if (stored.unread.size > 0) return bytes;
+  document.containers.restore(stored);
+  for (const [at, container] of columns.containers.entries()) {
+    if (at % 1024 === 0) yield;
+    if (document.isEditing) break;
+    container.restore(stored, columns.rows[at]);
+  }
+  return bytes;
 }
 
 /**
@@ -69,37 +92,6 @@ export function openDocument(
 ): Document {
   const document = decode(bytes, reader => readDocument(bytes, reader, context, options, fail));
   return document.ok ? document.value : fail(document.reason);
-}
-
-/**
- * Frees most of a document's memory: its registers are built again from `bytes`, its present state, when they are needed.
- * It may be edited between two steps only if no further one follows.
- * @internal
- */
-export function* shrinkDocument(
-  document: Document,
-  bytes: Uint8Array,
-  fail: (reason: string) => never,
-): Generator<void, void> {
-  const reader = new Reader(bytes);
-  reader.skip(1);
-  const stored = new StoredRows(
-    bytes,
-    reader,
-    readReplicas(reader, () => undefined),
-    document.context,
-    fail,
-  );
-  const open: [Container, number][] = stored.unread.size > 0 ? [] : [[document.containers, 0]];
-  for (const [at, [container, row]] of open.entries()) {
-    if (at % 1024 === 0) yield;
-    if (document.isEditing) return;
-    container.restore(stored, row);
-    if (container.hasBuiltChildren)
-      stored.readInside(row, (inner, key, kind) =>
-        open.push([container.child(key, kind) as Container, inner]),
-      );
-  }
 }
 
 /** Without `fail`, the bytes were validated, and everything is built at once. */

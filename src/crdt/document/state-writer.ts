@@ -13,6 +13,9 @@ import { concatBytes } from '../../base/bytes.ts';
 const rowsAtOnce = 256;
 
 export class StateWriter {
+  /** The containers that were added, without what lies inside one that was copied, and their rows. */
+  readonly containers: Container[] = [];
+  readonly rows: number[] = [];
   readonly #replicas: Replicas;
   readonly #context: Context;
   #count = 0;
@@ -34,9 +37,12 @@ export class StateWriter {
   *addInside(map: Container, place: number): Generator<void, void> {
     for (const container of map.sortedChildren()) {
       const { stored, row } = container;
+      if (!container.edited) continue;
+      this.containers.push(container);
+      this.rows.push(this.#count + 1);
       if (stored !== undefined && container.isAsStored && (stored.ends[row] as number) - row <= rowsAtOnce)
         this.#copy(stored, row, place);
-      else if (container.edited) {
+      else {
         this.#add(container, place);
         if (container.kind === undefined) yield* this.addInside(container, this.#count);
       }
@@ -59,7 +65,7 @@ export class StateWriter {
       this.#unread.varUint(replicas.placeOf(op.replicaId)).varUint(op.counter);
       this.#unread.varUint(time).varUint(entry.counters).varBytes(entry.bytes);
     }
-    if (stored !== undefined && !container.hasLeaf) this.#copyValues(stored, row, row + 1);
+    if (stored !== undefined && container.isLeafStored) this.#copyValues(stored, row, row + 1);
     else if (kind !== undefined) this.#values.varBytes(kind.encode(container.leaf(this.#context), replicas));
   }
 

@@ -4,7 +4,7 @@ import { logContext } from '../log-context.ts';
 import { Document } from './document.ts';
 import { editAt, editorCount, viewOf } from './edits.testing.ts';
 import { replicaIdOf } from './shared.testing.ts';
-import { encodeDocument, encodeDocumentInSteps, openDocument, shrinkDocument } from './state-codec.ts';
+import { encodeDocument, encodeDocumentInSteps, openDocument } from './state-codec.ts';
 import { atOnce } from '../../base/steps.ts';
 
 const contextOf = (name: string) => logContext(replicaIdOf(name), () => 1);
@@ -33,8 +33,7 @@ test('a document that is built on first use or shrunk, equals the others, also w
         expect(encodeDocument(lazy)).toEqual(encodeDocument(writer));
         expect(encodeDocument(plain)).toEqual(encodeDocument(writer));
         if (next === 'reopens') lazy = opened(lazy);
-        if (next === 'shrinks')
-          for (const one of [lazy, writer]) atOnce(shrinkDocument(one, encodeDocument(one), fail));
+        if (next === 'shrinks') for (const one of [lazy, writer]) atOnce(encodeDocumentInSteps(one, fail, 0));
         if (next === 'reads') expect(viewOf(lazy.root)).toEqual(viewOf(writer.root));
       }
     }),

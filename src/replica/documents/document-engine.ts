@@ -18,7 +18,6 @@ import {
   encodeDocument,
   encodeDocumentInSteps,
   openDocument,
-  shrinkDocument,
 } from '../../crdt/document/state-codec.ts';
 import type { DocumentBatch } from '../../crdt/document/messages.ts';
 import type { TextOp } from '../../crdt/text/messages.ts';
@@ -43,9 +42,8 @@ export interface DocumentEngine {
   ): ReturnType<Document['apply']> & { readonly translated?: DocumentBatch };
   /** Its state, for a snapshot; equal documents have equal bytes. */
   save(document: Document): Uint8Array;
-  saveInSteps(document: Document): Generator<void, Uint8Array>;
+  readonly saveInSteps: typeof encodeDocumentInSteps;
   load(bytes: Uint8Array, context: Context): Decoded<Document>;
-  readonly shrink: typeof shrinkDocument;
   /** As `openDocument`. */
   loadLazily(bytes: Uint8Array, context: Context, fail: (reason: string) => never): Document;
   saveText(text: Text): Uint8Array;
@@ -89,7 +87,6 @@ export const documentEngine: DocumentEngine = {
   save: encodeDocument,
   load: (bytes, context) => decodeDocument(bytes, { ...context, erasedNameOf }, inLog),
   saveInSteps: encodeDocumentInSteps,
-  shrink: shrinkDocument,
   loadLazily: (bytes, context, fail) => openDocument(bytes, { ...context, erasedNameOf }, inLog, fail),
   saveText: encodeTextState,
   loadText: decodeTextState,

@@ -132,8 +132,7 @@ export class Documents {
     this.#documents = new Shelf({
       create: () => engine.open(this.#newContext()),
       open: bytes => engine.loadLazily(bytes, this.#newContext(), fail),
-      save: document => engine.saveInSteps(document),
-      shrink: (document, saved) => engine.shrink(document, saved, fail),
+      save: (document, shrinks) => engine.saveInSteps(document, shrinks ? fail : undefined),
     });
   }
 

@@ -10,12 +10,9 @@ export interface ShelfCodec<Value> {
   create(): Value;
   /** Throws if the bytes are malformed. */
   open(bytes: Uint8Array): Value;
-  save(value: Value): Generator<void, Uint8Array>;
-  /** Frees the memory for what `saved` has too. */
-  shrink?(value: Value, saved: Uint8Array): Iterable<void>;
+  /** `shrinks`: it may free the memory for what the result has too. */
+  save(value: Value, shrinks?: boolean): Generator<void, Uint8Array>;
 }
-
-const shrunkBytesMin = 16 * 1024;
 
 export class Shelf<Value extends object> {
   readonly #codec: ShelfCodec<Value>;
@@ -84,18 +81,12 @@ export class Shelf<Value extends object> {
   *saveInSteps(shrinks = true): Generator<void, void> {
     for (const [id, value] of this.#decoded) {
       if (this.#saved.has(id)) continue;
-      const steps = this.#saving.get(id) ?? this.#codec.save(value);
+      const steps = this.#saving.get(id) ?? this.#codec.save(value, shrinks);
       this.#saving.set(id, steps);
       while (this.#saving.get(id) === steps) {
         const step = this.#step(id, steps);
         if (step.done === true) this.#saved.set(id, step.value);
         yield;
-      }
-      const saved = this.#saved.get(id);
-      if (!shrinks || saved === undefined || saved.length < shrunkBytesMin) continue;
-      for (const _ of this.#codec.shrink?.(value, saved) ?? []) {
-        yield;
-        if (this.#saved.get(id) !== saved) break;
       }
     }
   }

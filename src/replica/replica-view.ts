@@ -25,6 +25,7 @@ import type { Wiring } from './wiring.ts';
 import type { Member } from './peers/members.ts';
 import { deriveStatus, type SyncStatus } from './status.ts';
 import { statusFactsOf } from './status-facts.ts';
+import { publishedKey } from './access/published-key.ts';
 
 export class ReplicaView {
   readonly replicaId: ReplicaId;
@@ -111,6 +112,11 @@ export class ReplicaView {
   /** Undefined while the log is short. */
   get history(): History | undefined {
     return this.#wiring.history;
+  }
+  /** A reader's clock covers all below its floor, but its documents do so only once the floor's states have come. */
+  get lacksStates(): boolean {
+    const { log, delivery } = this.#wiring;
+    return log.floor !== undefined && !delivery.documents.document(log.floor.hash).root.has(publishedKey);
   }
   /** The other members that are present or left recently. */
   members(): Iterable<Member> {

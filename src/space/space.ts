@@ -322,7 +322,8 @@ export class Space {
     const signal = signalOf('space.reach()', options);
     const { documents, store } = decodeToken(this.runtime.spaceId, token);
     const { driver } = this.runtime;
-    await this.#until(() => missingFrom(documents, clock => driver.replica.lacks(clock)) === 0, signal);
+    const hasAll = (): boolean => missingFrom(documents, clock => driver.replica.lacks(clock)) === 0;
+    await this.#until(() => hasAll() && !driver.replica.lacksStates, signal);
     if (store !== undefined && !driver.replica.isReader)
       await this.#store?.get('', { ...options, after: token });
   }

@@ -29,7 +29,7 @@ export class Synced {
 
   holds({ copies }: SyncStatus): boolean {
     const { replica } = this.#driver;
-    if (replica.verification.type === 'promised') return false;
+    if (replica.verification.type === 'promised' || replica.lacksStates) return false;
     // After an erasure, its own unsent edits show only once they are carried into the new log (ERASE5).
     const { gate } = replica;
     if (gate !== undefined && !gate.isReader && (gate.isBehind || gate.leftovers.length > 0)) return false;

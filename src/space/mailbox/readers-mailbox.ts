@@ -4,13 +4,13 @@
  */
 import { covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { publishedKey } from '../readers/omissions.ts';
 import { deleteParts } from '../../services/mailbox/emptying.ts';
 import { isFull } from '../../services/mailbox/parts.ts';
 import { Exchange } from '../../services/mailbox/exchange.ts';
 import type { MailboxKeys } from '../../services/mailbox/keys.ts';
 import type { Summary } from '../../services/mailbox/listing.ts';
 import type { MailboxFailure, MailboxPorts, Steps } from '../../services/mailbox/ports.ts';
+import { publishedKey } from '../../replica/access/published-key.ts';
 
 export class ReadersMailbox {
   readonly exchange: Exchange;

@@ -19,9 +19,6 @@ export const keyedHash = (key: Uint8Array, text: string): string =>
 export const hiddenName = (path: readonly string[], kind: number, ...more: string[]): string =>
   JSON.stringify([path, kind, ...more]);
 
-/** In the floor's document: written after its first states. */
-export const publishedKey = 'published';
-
 /** One transaction holds these. */
 const digestsAtOnce = 32_768;
 

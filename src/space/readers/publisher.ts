@@ -20,12 +20,13 @@ import { inSlices } from '../runtime/in-slices.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until } from '../until.ts';
 import { hasDeletionsAbove } from './deletions.ts';
-import { publishedKey, readOmissions, writeOmissions, type Omissions } from './omissions.ts';
+import { readOmissions, writeOmissions, type Omissions } from './omissions.ts';
 import { copyOf, Survey } from './states.ts';
 import { firstPublicationOf, writeStateLog } from './published.ts';
 import { divideStates, type KeptStates } from '../../replica/access/state-logs.ts';
 import type { SavedDocuments } from '../../replica/documents/documents.ts';
 import { longLogBatches } from '../../replica/history/history.ts';
+import { publishedKey } from '../../replica/access/published-key.ts';
 
 /** A record holds these. */
 const idsAtOnce = 8192;

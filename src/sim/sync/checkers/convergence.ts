@@ -17,12 +17,6 @@ export function shownBy({ mirrors }: CheckedReplica): number {
   return text | 0;
 }
 
-/** A reader at a floor whose states have not arrived shows what it showed before, or nothing (READER6). */
-function lacksStates({ replica }: CheckedReplica): boolean {
-  const { floor } = replica.batchLog;
-  return floor !== undefined && !replica.document(floor.hash).root.has('published');
-}
-
 export class Convergence implements SyncChecker<CheckedReplica> {
   readonly invariant = invariant;
   readonly #world: CheckedWorld;
@@ -37,7 +31,8 @@ export class Convergence implements SyncChecker<CheckedReplica> {
   }
 
   after(process: CheckedReplica): void {
-    if (!process.changed || this.#world.forked || process.replica.isBatching || lacksStates(process)) return;
+    if (!process.changed || this.#world.forked || process.replica.isBatching || process.replica.lacksStates)
+      return;
     process.changed = false;
     const text = shownBy(process);
     const known = this.#textOf.get(process.seenKey);
@@ -55,7 +50,7 @@ export class Convergence implements SyncChecker<CheckedReplica> {
   checkpoint(processes: readonly CheckedReplica[]): void {
     if (this.#world.forked) return;
     const texts = new Map<number, string[]>();
-    for (const process of processes.filter(one => !lacksStates(one))) {
+    for (const process of processes.filter(one => !one.replica.lacksStates)) {
       if (process.replica.isBatching) continue;
       const shown = this.#world.documents.map(documentId => process.replica.text(documentId).toString());
       const known = texts.get(process.seenKey);

@@ -43,7 +43,6 @@ const differences: Readonly<Record<string, readonly number[]>> = {
   ],
   'deliberate: addresses are normalized as browsers do it': [202, 502, 603],
   'deliberate: only common entities are known by name': [25, 32, 33, 503],
-  'deliberate: definitions count only at the top level': [218],
   'deliberate: a picture without words shows its address': [581],
   'this test gives a host to what is no path': [526],
   'known fault: a tab that is only partly indentation is dropped whole': [5, 6, 7],

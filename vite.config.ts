@@ -227,7 +227,7 @@ export default defineConfig({
             { name: 'editor', test: /\/src\/app\/editor\/(?:editor|preview\/preview)\.ts$/ },
             {
               name: 'document-engine',
-              test: /\/src\/replica\/(?:documents\/document-engine|resume-replica)\.ts$/,
+              test: /\/src\/replica\/documents\/document-engine\.ts$/,
             },
             { name: 'common', test: new RegExp(`/(?:${commonModules.join('|')})\\.[jt]s$`) },
             // Opening an old space waits for it, so it imports no further chunk.

@@ -18,8 +18,10 @@ const cell = ({ editor }: Writer, row: number, column: number) =>
 const items = ({ editor }: Writer) => editor.locator('td:first-child');
 
 async function choose({ page }: Writer, name: string): Promise<void> {
-  await page.keyboard.press('Alt+F10');
-  await page.getByRole('option', { name, exact: true }).click();
+  await expect(async () => {
+    await page.keyboard.press('Alt+F10');
+    await page.getByRole('option', { name, exact: true }).click({ timeout: 10_000 });
+  }).toPass({ timeout: 60_000 });
 }
 
 test('table moves, deleted rows and conflicting values survive reloads, and erasing history asks about them @rest', async ({

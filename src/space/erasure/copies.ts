@@ -11,7 +11,6 @@ import { type OpId, opKey } from '../../crdt/context.ts';
 import { type EditEntry, pathOf } from '../../crdt/document/messages.ts';
 import { isOverwritten } from '../pages/conflicts.ts';
 import { hashOf, noteIdOf } from '../../replica/documents/note-id.ts';
-import { isShown } from './kept-values.ts';
 import { editsOf } from './offer.ts';
 import { type Editor, remove } from './tidy.ts';
 import type { Described } from './described.ts';
@@ -22,6 +21,7 @@ import type { Document } from '../../crdt/document/document.ts';
 import { parseOpId } from '../../crdt/parse-op-id.ts';
 import { fieldsOf } from '../recovery/same-person.ts';
 import { guestErasures } from '../../services/guest-links/erasing.ts';
+import { isShown } from '../../crdt/text/is-shown.ts';
 
 /** The longest copy that `Note` accepts. */
 const copyUnitsMax = 40_000;

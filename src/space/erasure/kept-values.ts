@@ -11,12 +11,7 @@ import { seedIn } from '../values/seeds.ts';
 import { isFields, keyOf, mapIn, slotOf, storedKeyOf, type MapView } from '../values/slots.ts';
 import { editedCopy, mergeRivals } from '../values/converted-text.ts';
 import { splicesOf } from '../values/patches.ts';
-
-/** Undefined if the text does not know this character. */
-export function isShown({ tree }: Text, { replicaId, counter }: OpId): boolean | undefined {
-  const run = tree.agents.find(replicaId, counter);
-  return run < 0 ? undefined : tree.runs.visible[run] !== 0;
-}
+import { isShown } from '../../crdt/text/is-shown.ts';
 
 type Fields = Readonly<Record<string, Value>>;
 

@@ -13,8 +13,8 @@ import type { TreeOp } from '../../crdt/tree/messages.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import { hashOf, noteIdOf } from '../../replica/documents/note-id.ts';
 import { isSame, treesOf } from './contents.ts';
-import { isShown } from './kept-values.ts';
 import { byDocument, type Change } from './operations.ts';
+import { isShown } from '../../crdt/text/is-shown.ts';
 
 interface Sides {
   /** What the old log shows. */

@@ -13,7 +13,6 @@ import type { Replica } from '../../../replica/replica.ts';
 import { decodeStored } from '../../../replica/disk/stored-batches.ts';
 import type { Batch } from '../../../sync/batch.ts';
 import { span } from '../../../sync/numbers.ts';
-import { isShown } from '../../erasure/kept-values.ts';
 import { changesIn } from '../../erasure/operations.ts';
 import { stringsIn } from '../../erasure/offer.ts';
 import { namedDocumentIdOf } from '../../names.ts';
@@ -23,6 +22,7 @@ import { until, within } from '../../until.ts';
 import type { Context } from '../context.ts';
 import type { UnverifiedNote } from './unverified-note.ts';
 import { TransientFailure } from '../../runtime/failures.ts';
+import { isShown } from '../../../crdt/text/is-shown.ts';
 
 const salvageTitle = 'Edits on a wrong copy';
 /** What has not arrived this long after catching up with a peer is assumed never to arrive. */

@@ -57,7 +57,10 @@ const IMPORTS = {
   'lab/page': 'clocks replica/documents/changes-between ui recording lab/([^/]+\\.ts|experiments|hunt)',
 
   // Its frames run the app, and its page draws the app's panes.
-  'playground': 'replica/peers/profile storage/indexeddb/profile-store services/bookings workspace/model ui app',
+  'playground': 'replica/peers/profile space/runtime/peer-conditions storage/indexeddb/profile-store services/bookings workspace/model ui app',
+
+  // It runs in Playwright's workers, and starts a server.
+  'playwright': 'clocks space /signaling-server',
 
   '/headless': 'clocks net sync storage replica services/vault space guests/members /scripts/(command-line|peer|with-npm)',
   '/signaling-server': 'net/(signaling|stun|ice|node-webrtc/node-fetch) services/(mailbox|push|guest-links/keys) space/process/(durable-files|stop-signals) /headless /scripts/(command-line|start|coursework|mailboxes|with-npm)',
@@ -90,12 +93,13 @@ const PACKAGES = {
   '(intl-messageformat|@formatjs)': 'ui',
   'qr': 'ui app /signaling-server',
   '(temporal-polyfill|ical.js|chrono-node|windows-iana|tinykeys|dompurify|yaml|temml|write-excel-file)': 'app',
+  '(@playwright|playwright(-core)?)': 'playwright',
   'minisearch': 'app lab',
   '(micromark[-a-z]*|[hm]d?ast-util-[-a-z]+|chardet|mammoth|numfmt|modern-tar|@rgrove|@zip.js)': 'app',
   '(selfsigned|@nats-io)': '/signaling-server',
   'pg': '/signaling-server/mailboxes/database',
 };
-const NODE_BUILTINS = `net/node-webrtc space/(process|testing) toolkit/coursework ${SPACE_SIMS} /headless /signaling-server`;
+const NODE_BUILTINS = `net/node-webrtc space/(process|testing) toolkit/coursework playwright ${SPACE_SIMS} /headless /signaling-server`;
 
 const paths = list =>
   list

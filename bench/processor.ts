@@ -1,4 +1,4 @@
-/** Processor time of a browser, and a slower machine to run it on. The times and `confineTo` need Linux. */
+/** Processor time and memory of a browser, and a slower machine to run it on. The times and `confineTo` need Linux. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import process from 'node:process';
@@ -47,6 +47,15 @@ export async function processorTimeDuring(
     spent.set(kind, (spent.get(kind) ?? 0) + ms - (before.get(thread) ?? 0));
   }
   return spent;
+}
+
+/** Proportional set sizes, so that what processes share counts once. */
+export async function memoryOf(browser: Browser): Promise<number> {
+  const session = await browser.newBrowserCDPSession();
+  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+  const kilobytesOf = (id: number): number =>
+    Number(/^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${id}/smaps_rollup`, 'utf8'))?.[1]);
+  return processInfo.reduce((sum, { id }) => sum + 1024 * kilobytesOf(id), 0);
 }
 
 /** Returns a function that says how many milliseconds the Workers that start from now on have run. */

@@ -40,12 +40,12 @@ const LIBRARIES = [
 const CRDT = ['crdt/index'];
 /** Built apart: it is handed an open space, from a page or from Node. */
 const WORKSPACE = ['workspace/index'];
-const NODE_LIBRARIES = ['space/node', 'space/testing', 'toolkit/cluster/node'];
+const NODE_LIBRARIES = ['space/node', 'space/testing', 'toolkit/cluster/node', 'playwright/index'];
 /** Built apart, so that what they share with a space does not split its chunks. */
 const HANDBOOK = ['toolkit/cluster/index', 'toolkit/gossip/index', 'toolkit/consistency/index'];
 
 /** Native, or the user's own: an editor that is there twice does not work. */
-const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', /^@codemirror\//];
+const NOT_BUNDLED = ['classic-level', 'node-datachannel', 'react', '@playwright/test', /^@codemirror\//];
 /** Built apart: these must be the user's own, while a space bundles its y-protocols. */
 const YJS = { libraries: ['space/yjs'], peers: ['yjs', /^y-protocols\//] };
 
@@ -125,6 +125,7 @@ async function bundle(entries, outDir, { shared, forNode, peers = [] }) {
 export async function buildCommands(root = ROOT) {
   const entries = entriesOf(NODE_LIBRARIES);
   for (const [name, file] of Object.entries(COMMANDS)) entries[`node-${name}`] = file;
+  entries['playwright/server-process'] = 'src/playwright/server-process.ts';
   entries['node-check-worker'] = 'src/toolkit/coursework/virtual/worker.ts';
   await bundle(entries, join(root, 'dist-lib'), { shared: 'node', forNode: true });
   writeCommands(root);

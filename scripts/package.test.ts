@@ -95,9 +95,9 @@ test('nothing of Node is in a library but in what is for Node', () => {
   expect(scripts).toContain(join('crdt', 'index.js'));
   const imports = new RegExp(`(?:from|import) ?["'](?:node:.*|${builtinModules.join('|')})["']`);
   const withNode = scripts.filter(name => imports.test(readFileSync(join(library, name), 'utf8')));
-  expect(withNode.filter(name => !/^(?:(?:space|cluster).(?:node|testing)\.js$|node-)/.test(name))).toEqual(
-    [],
-  );
+  expect(
+    withNode.filter(name => !/^(?:(?:space|cluster).(?:node|testing)\.js$|node-|playwright)/.test(name)),
+  ).toEqual([]);
 });
 
 test.each(['node.js', 'index.js'])('space/%s keeps the names of its source', { tags: 'rest' }, async file => {

@@ -10,8 +10,8 @@ const notMade = 2;
 
 try {
   await ensureInstalled();
-  const env = { PEERLOOM_CHROMIUM: ensureChromium() };
-  const { code } = await run(join('e2e', 'swarm', 'main.ts'), process.argv.slice(2), { shown: true, env });
+  ensureChromium();
+  const { code } = await run(join('e2e', 'swarm', 'main.ts'), process.argv.slice(2), { shown: true });
   process.exitCode = code ?? notMade;
 } catch (error) {
   process.stderr.write(`${error.message}\n`);

@@ -83,7 +83,7 @@ export const exempt: Readonly<Record<string, string>> = {
     DocumentMVRegister.toJSON DocumentText.editText DocumentText.noteReverted`,
   'is undefined in a space, which keeps its history in the log': 'DocumentText.versions',
   'depends on the members and links, and on no number of items': `
-    Space.onStatus Store.onStatus Presence.set Presence.subscribe Messages.send Messages.subscribe Network.isOnline
+    Space.inspect Space.onStatus Store.onStatus Presence.set Presence.subscribe Messages.send Messages.subscribe Network.isOnline
     Network.setOnline Network.isLinkOn Network.setLink Locks.subscribe Locks.link Locks.candidates Locks.lock
     Locks.addAdmin Locks.answer Locks.goOnSeparately Store.takeOver serversOf`,
   'is part of reopening, which every subject times': 'openSpace openWorkspace Space.close',

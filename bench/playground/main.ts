@@ -2,12 +2,11 @@
  * `npm run bench -- playground`: the time until the playground's five devices are ready, and their memory and
  * idle processor time, beside five ordinary tabs of five profiles. Linux only. See bench/README.md.
  */
-import { readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { Browser, Page } from 'playwright';
 import { launchBrowser, until } from '../browser.ts';
-import { processorTimeDuring } from '../processor.ts';
+import { memoryOf, processorTimeDuring } from '../processor.ts';
 import { conclude, limitOf, Samples, warnWhenBusy, wholeOption } from '../report.ts';
 import type { Space } from '../typing/contestant.ts';
 import { Peerloom } from '../typing/peerloom.ts';
@@ -21,15 +20,6 @@ const settleMs = 8000;
 const idleMs = 5000;
 const viewport = { width: 1440, height: 800 };
 const samples = new Samples();
-
-/** Proportional set sizes, so that what processes share counts once. */
-async function memoryOf(browser: Browser): Promise<number> {
-  const session = await browser.newBrowserCDPSession();
-  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
-  const kilobytesOf = (id: number): number =>
-    Number(/^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${id}/smaps_rollup`, 'utf8'))?.[1]);
-  return processInfo.reduce((sum, { id }) => sum + 1024 * kilobytesOf(id), 0);
-}
 
 async function openPlayground(browser: Browser, space: Space): Promise<void> {
   const page = await browser.newPage({ viewport });

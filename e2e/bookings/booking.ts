@@ -4,6 +4,7 @@ import type { ReplicaId } from '../../src/base/ids.ts';
 import type { RaftGroupView } from '../../src/replica/raft-group/view.ts';
 import { soonStable } from './group-tuning.ts';
 import { Writer } from '../support/writer.ts';
+import { crashPage } from '../../src/playwright/page-faults.ts';
 
 const rail = (page: Page) => page.getByRole('navigation', { name: 'Documents' });
 
@@ -26,9 +27,7 @@ export class Booker {
   async crash(): Promise<{ comeBack(): Promise<void> }> {
     const before = this.page;
     const url = before.url();
-    const crashed = before.waitForEvent('crash');
-    before.goto('chrome://crash').catch(() => undefined);
-    await crashed;
+    await crashPage(before);
     return {
       comeBack: async () => {
         await before.close();

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
 import { expect } from '../support/test.ts';
 import type { Writer } from '../support/writer.ts';
+import type { Mesh } from '../../src/net/webrtc/mesh.ts';
 
 export interface Sample {
   readonly name: string;
@@ -114,8 +115,8 @@ export async function has(writer: Writer, name: string): Promise<void> {
 export async function slowDown({ page }: Writer, bytesPerS: number): Promise<void> {
   await page.evaluate(bytesPerS => {
     const session = globalThis.peerloom?.session;
-    const mesh = session?.mesh as unknown as { setCondition(link: string, condition: object): void };
+    const { conditioner } = (session?.mesh as unknown as { inner: Mesh }).inner;
     for (const { replicaId } of session?.status().peers ?? [])
-      mesh.setCondition(session?.replica.linkOf(replicaId) ?? '', { bandwidthBytesPerS: bytesPerS });
+      conditioner.set(session?.replica.linkOf(replicaId) ?? '', 'both', { bandwidthBytesPerS: bytesPerS });
   }, bytesPerS);
 }

@@ -24,6 +24,7 @@ import { expect, test } from '../support/test.ts';
 import { withoutWebRtc } from '../network/without-webrtc.ts';
 import { allEqual, Writer } from '../support/writer.ts';
 import { refuseFilePieces } from '../support/full-disk.ts';
+import { crashPage } from '../../src/playwright/page-faults.ts';
 
 const MB = 1e6;
 const open = async (browser: Browser, url: string, name: string): Promise<Writer> =>
@@ -95,9 +96,7 @@ test('a transfer shows its progress, can be cancelled, and resumes after its tab
   await allEqual([ana, bo], text => text.endsWith('Typed meanwhile.'));
   const before = await received();
   expect(before).toBeLessThan(film.buffer.length);
-  const crashed = bo.page.waitForEvent('crash');
-  void (await context.newCDPSession(bo.page)).send('Page.crash').catch(() => undefined);
-  await crashed;
+  await crashPage(bo.page);
 
   const again = await Writer.open(context, link);
   await has(again, film.name);

@@ -1,17 +1,26 @@
 /** examples/react as a developer gets it: from the tarball, in a Vite project without configuration. */
-import { execFileSync } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { build, createServer, preview } from 'vite';
 import { packedProject } from './packed-project.ts';
 import { freePort } from '../../scripts/test/free-port.ts';
+import { binOf } from '../../scripts/run.mjs';
 import { expect, test } from '../support/test.ts';
 
 let project: Awaited<ReturnType<typeof packedProject>>;
 test.beforeAll(async () => {
   test.setTimeout(300_000);
-  project = await packedProject('react', ['react', 'react-dom', '@types/react', '@types/react-dom', 'lit']);
+  project = await packedProject('react', [
+    'react',
+    'react-dom',
+    '@types/react',
+    '@types/react-dom',
+    'lit',
+    '@playwright/test',
+    '@types/node',
+  ]);
 });
 test.afterAll(() => {
   rmSync(project.folder, { recursive: true, force: true });
@@ -97,6 +106,50 @@ test('a server can import the entry points, and render with the hooks @rest', ()
     console.log(renderToString(createElement(() => useDocument(text))));`;
   const options = { cwd: project.root, encoding: 'utf8' } as const;
   expect(execFileSync(process.execPath, ['--input-type=module', '-e', code], options)).toBe('hello\n');
+});
+
+/** Runs the example's own tests with Playwright's command, on a production build. */
+async function playwrightOutput(...args: string[]): Promise<string> {
+  const port = await freePort();
+  const site = await serve('production', port);
+  const use = {
+    baseURL: `http://localhost:${String(port)}`,
+    launchOptions: test.info().project.use.launchOptions,
+  };
+  const config = join(project.root, 'here.config.js');
+  writeFileSync(
+    config,
+    `export default ${JSON.stringify({ use, timeout: 120_000, expect: { timeout: 30_000 } })};`,
+  );
+  const command = [binOf('playwright', 'playwright'), 'test', '-c', config, '--reporter=line', ...args];
+  const { PATH, HOME, SystemRoot, TEMP } = process.env;
+  const env = { PATH, HOME, SystemRoot, TEMP };
+  return new Promise<string>(resolve =>
+    execFile(process.execPath, command, { cwd: project.root, env }, (_, out, errors) =>
+      resolve(out + errors),
+    ),
+  ).finally(() => site.close());
+}
+
+test('the example’s tests with many peers pass from the tarball @rest', async () => {
+  expect(await playwrightOutput()).toMatch(/\b2 passed/);
+});
+
+test('they find a row that keeps its own copy of a field @rest', async () => {
+  const file = join(project.root, 'main.tsx');
+  const code = readFileSync(file, 'utf8');
+  const planted = code
+    .replace('{ memo }', '{ memo, useState }')
+    .replace(
+      /const toggle = \(\) => (.*);/,
+      'const [done, set] = useState(item.done);\nconst toggle = () => (set(!done), $1);',
+    )
+    .replace('checked={item.done}', 'checked={done}');
+  writeFileSync(file, planted);
+  const output = await playwrightOutput('-g', 'same list').finally(() => writeFileSync(file, code));
+  expect(output).toContain('All copies are equal, but the app shows them differently.');
+  expect(output).toMatch(/Peer \d shows.*checkbox "item [\d.]+" \[checked\]/s);
+  expect(output).toContain('chaos-1.html');
 });
 
 for (const mode of ['development', 'production'] as const)

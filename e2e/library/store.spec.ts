@@ -5,6 +5,7 @@ import { SeededRandom } from '../../src/base/random.ts';
 import { soonStable } from '../bookings/group-tuning.ts';
 import { useLibrary } from './library.ts';
 import { expect, test } from '../support/test.ts';
+import { crashPage } from '../../src/playwright/page-faults.ts';
 
 const library = useLibrary();
 
@@ -88,11 +89,6 @@ async function stopAndAudit(page: Page, name: string): Promise<void> {
   expect(counted).toBeGreaterThanOrEqual(committed);
   expect(counted).toBeLessThanOrEqual(committed + inDoubt);
 }
-async function kill(page: Page): Promise<void> {
-  const crashed = page.waitForEvent('crash');
-  page.goto('chrome://crash').catch(() => undefined);
-  await crashed;
-}
 
 test('three browsers move money while the leader is killed, and the total never changes @rest', async ({
   browser,
@@ -110,7 +106,7 @@ test('three browsers move money while the leader is killed, and the total never 
   const statuses = await Promise.all(pages.map(statusOf));
   const leader = pages[statuses.findIndex(({ decider }) => decider?.isThisDevice)]!;
   expect(await leader.evaluate(() => [...bank.totals])).toEqual([100]);
-  await kill(leader);
+  await crashPage(leader);
   const others = pages.filter(page => page !== leader);
   await Promise.all(others.map(commitsMore));
   const back = await library.openSpace(leader.context(), { link, store: true });

@@ -6,6 +6,7 @@
 import type { Browser, BrowserContext } from '@playwright/test';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
+import { crashPage } from '../../src/playwright/page-faults.ts';
 
 /** What costs most is sixteen pages painted by software: small ones paint less. */
 const small = { viewport: { width: 900, height: 240 } };
@@ -183,9 +184,8 @@ for (const tabs of [12, 16])
       const victimId = await victim.replicaId();
       const rest = writers.filter(writer => writer !== victim);
       await watchFor(rest, victimId, victimName);
-      const devtools = await victim.page.context().newCDPSession(victim.page);
       const killedMs = Date.now();
-      void devtools.send('Page.crash').catch(() => undefined);
+      await crashPage(victim.page);
       for (const writer of rest) await expect.poll(async () => (await seenBy(writer)).goneMs).not.toBeNull();
       const seen = await Promise.all(rest.map(seenBy));
       expect(new Set(seen[0]?.greyIn)).toEqual(new Set(['ws-topbar', 'ws-people']));

@@ -17,6 +17,7 @@ import { MemoryStore } from '../../src/storage/memory-store.ts';
 import { nobleCrypto } from '../../src/base/crypto.ts';
 import { lectureField, lectureFieldsOf } from '../../src/app/session/lecture-presence.ts';
 import { readLectureStates } from '../../src/app/session/lecture-state.ts';
+import { PeerConditions } from '../../src/space/runtime/peer-conditions.ts';
 
 const lookEveryMs = 250;
 const traits = {
@@ -68,6 +69,10 @@ export class Phone {
       },
     });
     const { replica, driver, mesh } = member;
+    const conditions = new PeerConditions();
+    listeners.push(event => {
+      if (event.type === 'link-up' && event.replicaId) conditions.linkUp(mesh, event.replicaId, event.linkId);
+    });
     const levers = new NetworkLevers(
       { replica },
       {
@@ -75,8 +80,7 @@ export class Phone {
           listeners.push(notify);
           return () => undefined;
         },
-        setLink: (linkId, on) => mesh.setLink(linkId, on),
-        setCondition: (linkId, settings) => mesh.conditioner.set(linkId, 'both', settings),
+        conditions,
         traffic: linkId => mesh.traffic(linkId),
         iceServers: () => mesh.iceServers(),
         routeOf: linkId => mesh.routeOf(linkId),

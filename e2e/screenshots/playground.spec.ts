@@ -2,8 +2,9 @@
 import sharp from 'sharp';
 import { PlaygroundPage, wideScreen } from '../playground/playground-page.ts';
 import { expect, test } from '../support/test.ts';
-import { reportOf } from '../swarm/report.ts';
-import { faultKinds } from '../swarm/schedule.ts';
+import { reportOf } from '../../src/playwright/chaos/report.ts';
+import { faultKinds } from '../../src/playwright/chaos/schedule.ts';
+import { commandOf } from '../swarm/options.ts';
 import { runSwarm } from '../swarm/swarm.ts';
 
 const folder = 'docs/pictures';
@@ -49,7 +50,7 @@ test('the report of a swarm', async ({ browser, server }) => {
     () => undefined,
   );
   const page = await browser.newPage({ viewport: { width: 1180, height: 560 } });
-  await page.setContent(reportOf(run));
+  await page.setContent(reportOf(run, commandOf(run.plan)));
   await sharp(await page.screenshot())
     .webp({ quality: 75, effort: 6 })
     .toFile(`${folder}/swarm.webp`);

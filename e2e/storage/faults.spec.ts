@@ -9,6 +9,7 @@ import { findChromium, launchArgs } from '../../scripts/chromium.mjs';
 import { chromium } from '../support/browsers.ts';
 import { expect, test } from '../support/test.ts';
 import { allEqual, Writer } from '../support/writer.ts';
+import { crashPage } from '../../src/playwright/page-faults.ts';
 
 /**
  * A browser of our own with a profile on disk, whose process can be killed like a power cut would.
@@ -232,8 +233,7 @@ test(
     await cleo.page.close({ runBeforeUnload: true });
     // Only a goodbye takes a person away; a peer that is given up after a silence stays, as gone.
     await expect.poll(async () => (await ana.peerStates()).length).toBe(1);
-    const devtools = await bo.page.context().newCDPSession(bo.page);
-    void devtools.send('Page.crash').catch(() => undefined);
+    await crashPage(bo.page);
     await ana.connectedTo(0);
     await expect.poll(() => ana.peerStates()).toEqual(['gone']);
   },

@@ -4,6 +4,8 @@ import { watchBrowser } from './browsers.ts';
 import { takeUnexpectedErrors } from './page-errors.ts';
 import { AppServer } from './server.ts';
 import { whyMissing, type Program } from '../../scripts/programs.mjs';
+import { providePeers } from '../../src/playwright/fixture.ts';
+import type { Peers } from '../../src/playwright/peers.ts';
 
 export { expect } from '@playwright/test';
 
@@ -16,6 +18,8 @@ interface Fixtures {
   startServer: StartServer;
   /** The server of a plain `npm start`, which offers mailboxes. */
   plainServer: AppServer;
+  /** The package's fixture, on `server`. The app does not call `openSpace`, so open a link for further peers. */
+  peers: Peers;
   closeContexts: undefined;
   noPageErrors: undefined;
 }
@@ -40,6 +44,7 @@ export const test = base.extend<Fixtures>({
     await Promise.all(servers.map(server => server.stop()));
   },
   server: async ({ startServer }, use) => use(await startServer()),
+  peers: ({ browser, server }, use, info) => providePeers({ browser, server, timeoutMs: 60_000 }, use, info),
   plainServer: async ({}, use, info) => {
     const server = await AppServer.plain(info.outputPath('mailboxes'));
     await use(server);

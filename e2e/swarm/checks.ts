@@ -1,8 +1,10 @@
 /** Judges a history against the screens at its end. Each check says what the screens promise. */
 import { isDeepStrictEqual } from 'node:util';
 import { checkLinearizable, type Model } from '../../src/toolkit/consistency/index.ts';
-import type { Leadership, Operation, Screens, Violation } from './history.ts';
-import { answers, cards, counters, nameOf } from './schedule.ts';
+import type { Operation, Screens, Violation } from './history.ts';
+import { nameOf } from '../../src/playwright/peer.ts';
+import type { Check as Checked } from '../../src/playwright/chaos/timeline.ts';
+import { answers, cards, counters, type Action } from './schedule.ts';
 
 type Finding = Omit<Violation, 'check'>;
 /** `screens`: by peer. */
@@ -175,10 +177,18 @@ export const checkHistory = (operations: readonly Operation[], screens: readonly
     find(operations, screens).map(finding => ({ check, ...finding })),
   );
 
-export const checkLeaders = (leaders: readonly Leadership[]): Violation[] =>
-  leaders.flatMap(({ peer, term }, at) => {
-    const rival = leaders.slice(0, at).find(one => one.term === term && one.peer !== peer);
-    if (rival === undefined) return [];
-    const text = `${nameOf(rival.peer)} and ${nameOf(peer)} both led term ${String(term)}`;
-    return { check: 'one leader in a term', text, peers: [rival.peer, peer], operations: [] };
-  });
+/** How much each check had to look at. */
+export function checkedIn(operations: readonly Operation[], screens: readonly Screens[]): Checked[] {
+  const of = (...types: Action['type'][]): number =>
+    screens.length === 0
+      ? 0
+      : operations.filter(one => types.includes(one.action.type) && isSaved(one)).length;
+  return [
+    { name: 'equal screens', count: screens.length, of: 'peers' },
+    { name: 'no saved word is lost', count: of('type'), of: 'words' },
+    { name: 'every card once', count: of('move', 'tag'), of: 'moves and tags' },
+    { name: 'no saved vote is lost', count: of('vote'), of: 'votes' },
+    { name: 'counters', count: of('count'), of: 'presses' },
+    { name: 'linearizable bookings', count: of('book'), of: 'requests' },
+  ];
+}

@@ -1,5 +1,5 @@
 /** What a run records. Times are milliseconds from its start, by the clock of the process that drives it. */
-import type { Action, Fault, Plan } from './schedule.ts';
+import type { Action } from './schedule.ts';
 
 export interface Operation {
   readonly peer: number;
@@ -7,11 +7,13 @@ export interface Operation {
   readonly invokedMs: number;
   /**
    * `done`: the screen has it, and a crash may still lose it. `saved`: the peer has said so since.
-   * `skipped`: the place was gone already. `failed`: the screen did not let it happen.
+   * `skipped`: the place was gone already.
    */
-  state: 'running' | 'done' | 'saved' | 'skipped' | 'failed';
+  state: 'running' | 'done' | 'saved' | 'skipped';
   /** Of a vote: the answer that the peer had afterwards. Pressing one's own answer takes the vote back. */
   chosen?: string | undefined;
+  /** Which load of its page has done it. */
+  load?: number;
   requestId?: string | undefined;
   outcome?: { readonly type: 'confirmed' | 'taken'; readonly atMs: number };
 }
@@ -35,34 +37,4 @@ export interface Violation {
   /** Whose screens show it. */
   readonly peers: readonly number[];
   readonly operations: readonly Operation[];
-}
-
-export interface Heal {
-  readonly fault: Fault;
-  readonly atMs: number;
-  /** Until every running peer had all that anybody had at that moment. Undefined if that never came. */
-  tookMs?: number;
-  /** Another fault was in the way meanwhile. */
-  isOverlapped: boolean;
-}
-
-export interface Leadership {
-  readonly peer: number;
-  readonly term: number;
-  readonly fromMs: number;
-  toMs: number;
-}
-
-export interface Run {
-  readonly plan: Plan;
-  /** With the times at which they really began and ended. */
-  readonly faults: readonly Fault[];
-  readonly operations: readonly Operation[];
-  readonly leaders: readonly Leadership[];
-  /** How many batches the peer lacked that was furthest behind. */
-  readonly distances: readonly { readonly atMs: number; readonly batches: number }[];
-  readonly heals: readonly Heal[];
-  readonly violations: readonly Violation[];
-  /** PNG, by peer. Only after a violation. */
-  readonly screenshots: ReadonlyMap<number, Buffer>;
 }

@@ -4,13 +4,13 @@ import { join, resolve } from 'node:path';
 import process from 'node:process';
 import { build } from 'vite';
 import { buildCommands } from '../../scripts/build-package.mjs';
-import { findChromium, launchArgs } from '../../scripts/chromium.mjs';
+import { shellLaunch, wholeLaunch } from '../../scripts/chromium.mjs';
 import { errorMessage } from '../../src/base/errors.ts';
 import { chromium } from '../support/browsers.ts';
 import { AppServer } from '../support/server.ts';
-import type { Run } from './history.ts';
 import { commandOf, readOptions, usage, type Options } from './options.ts';
-import { reportOf, verdictOf } from './report.ts';
+import { extentOf, paceOf, reportOf, verdictOf } from '../../src/playwright/chaos/report.ts';
+import type { Timeline } from '../../src/playwright/chaos/timeline.ts';
 import { runSwarm } from './swarm.ts';
 
 const exitStatus = { passed: 0, violated: 1, notMade: 2 };
@@ -18,18 +18,19 @@ const reportFolder = join('test-results', 'swarm');
 
 const say = (line: string): void => void process.stderr.write(`${line}\n`);
 
-async function makeRun(options: Options): Promise<Run> {
-  say('Building the app …');
-  await build({ logLevel: 'error' });
-  await buildCommands();
-  const executablePath = findChromium();
+async function makeRun(options: Options): Promise<Timeline> {
+  if (process.env.PEERLOOM_BUILT !== '1') {
+    say('Building the app …');
+    await build({ logLevel: 'error' });
+    await buildCommands();
+  }
+  const { isHeaded } = options;
   const browser = await chromium.launch({
-    headless: !options.isHeaded,
-    args: launchArgs(),
-    ...(executablePath === undefined ? {} : { executablePath }),
+    headless: !isHeaded,
+    ...((!isHeaded && shellLaunch()) || wholeLaunch()),
   });
   try {
-    // A mailbox would carry changes across a partition.
+    // The links alone must repair everything.
     const server = await AppServer.start(['--no-mailboxes']);
     return await runSwarm(browser, server, options, say).finally(() => server.stop());
   } finally {
@@ -40,14 +41,16 @@ async function makeRun(options: Options): Promise<Run> {
 async function main(options: Options): Promise<number> {
   say(`Seed ${String(options.seed)}: ${String(options.peers)} peers for ${String(options.seconds)} s.`);
   const run = await makeRun(options);
-  const { plan, violations, operations, faults, leaders, heals } = run;
+  const { plan, violations, checks, operations, faults, leaders, heals, starved, playedMs } = run;
   const report = resolve(reportFolder, `seed-${String(plan.seed)}.html`);
   const command = commandOf(plan);
   await mkdir(reportFolder, { recursive: true });
-  await writeFile(report, reportOf(run));
+  await writeFile(report, reportOf(run, command));
   const lines = [
     '',
     ...violations.map(({ check, text }) => `${check}: ${text}`),
+    `Checked: ${checks.map(check => `${check.name} (${extentOf(check)})`).join('; ')}.`,
+    paceOf(run),
     `Report: ${report}`,
     verdictOf(run),
     `This repeats the schedule, not the timing: ${command}`,
@@ -61,6 +64,9 @@ async function main(options: Options): Promise<number> {
     faults,
     leaders,
     heals,
+    checks,
+    starved,
+    playedMs,
   };
   if (options.isJson) say(lines.join('\n'));
   process.stdout.write(`${options.isJson ? JSON.stringify(summary) : lines.join('\n')}\n`);

@@ -1,7 +1,7 @@
 /** The swarm's command line. */
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
-import { faultKinds, type FaultKind, type Plan } from './schedule.ts';
+import { faultKinds, type FaultKind, type Plan } from '../../src/playwright/chaos/schedule.ts';
 
 export interface Options extends Plan {
   readonly isHeaded: boolean;
@@ -21,7 +21,7 @@ function whole(name: string, text: string, least: number, most: number): number 
 function faultsIn(text: string): readonly FaultKind[] {
   if (text === 'all') return faultKinds;
   if (text === 'none') return [];
-  const named = text.split(',');
+  const named = text.split(',').map(name => (name === 'switch' ? 'offline' : name));
   const unknown = named.find(name => !faultKinds.some(kind => kind === name));
   if (unknown !== undefined) throw new Error(`--faults has no kind "${unknown}".`);
   return faultKinds.filter(kind => named.includes(kind));

@@ -1,7 +1,7 @@
 /** The space of a swarm, as one peer uses and reads it: through the screens. */
 import { expect, type Page } from '@playwright/test';
 import type { Operation, Screens } from './history.ts';
-import { stuckAfterMs } from './peer.ts';
+import { stuckAfterMs } from '../../src/playwright/chaos/run.ts';
 import { answers, cards, columns, counters } from './schedule.ts';
 
 const titles = { board: 'Jobs', poll: 'Harbour', counters: 'Fruit', sheet: 'Boats' } as const;

@@ -10,20 +10,22 @@ import { expect, test } from '../support/test.ts';
 import { checkHistory } from './checks.ts';
 import type { Operation, Screens } from './history.ts';
 import { readOptions } from './options.ts';
-import { reportOf } from './report.ts';
-import { cards, faultKinds, scheduleOf, type Action, type FaultKind } from './schedule.ts';
+import { reportOf } from '../../src/playwright/chaos/report.ts';
+import { faultKinds, faultsOf, type FaultKind } from '../../src/playwright/chaos/schedule.ts';
+import { cards, scheduleOf, type Action } from './schedule.ts';
 import { runSwarm } from './swarm.ts';
 
 const quiet = (): void => undefined;
 
 test('a seed decides the schedule, which has every kind of fault and of action', () => {
   const plan = { peers: 8, seconds: 120, seed: 7, faults: faultKinds };
-  const { faults, steps } = scheduleOf(plan);
+  const [{ steps }, faults] = [scheduleOf(plan), faultsOf(plan)];
   expect(scheduleOf(plan)).toEqual(scheduleOf(plan));
-  expect(scheduleOf({ ...plan, seed: 8 }).faults).not.toEqual(faults);
+  expect(faultsOf({ ...plan, seed: 8 })).not.toEqual(faults);
   expect(new Set(faults.map(({ kind }) => kind))).toEqual(new Set(faultKinds));
   expect(new Set(steps.map(({ action }) => action.type)).size).toBe(6);
-  expect(scheduleOf({ ...plan, faults: [] })).toMatchObject({ steps, faults: [] });
+  expect(scheduleOf({ ...plan, faults: [] })).toMatchObject({ steps });
+  expect(faultsOf({ ...plan, faults: [] })).toEqual([]);
   expect(() => readOptions(['--faults', 'crash,flood'])).toThrow('no kind "flood"');
   expect(() => readOptions(['--peers', '2'])).toThrow('from 3 to 64');
 });
@@ -77,10 +79,11 @@ test('the checks accept what a crash may lose, and nothing that was saved', () =
 test('a short swarm passes, and its report has a lane for each peer @rest', async ({ browser, server }) => {
   const run = await runSwarm(browser, server, { peers: 4, seconds: 30, seed: 1, faults: faultKinds }, quiet);
   expect(run.violations).toEqual([]);
-  expect(run.operations.filter(({ outcome }) => outcome?.type === 'confirmed').length).toBeGreaterThan(0);
+  expect(run.operations.filter(({ text }) => text.includes('confirmed')).length).toBeGreaterThan(0);
   const page = await browser.newPage();
-  await page.setContent(reportOf(run));
+  await page.setContent(reportOf(run, ''));
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Passed: 4 peers');
+  await expect(page.getByRole('row', { name: /no saved word is lost [1-9]\d* words/ })).toBeVisible();
   await expect(page.getByRole('img')).toContainText('Peer 4');
 });
 
@@ -103,7 +106,7 @@ const plants: Readonly<Record<string, Plant>> = {
     to: `$& if (author !== this.#replicaId && performance.now() > 25_000 && !('hasLost' in globalThis))
       return void Object.assign(globalThis, { hasLost: true });`,
     faults: [],
-    check: /equal screens|no peer is stuck/,
+    check: /equal screens|equal copies/,
   },
   'a counter applied twice': {
     file: 'src/crdt/document/handles/counter.ts',
@@ -149,5 +152,5 @@ for (const [name, { file, from, to, faults, check }] of Object.entries(plants))
       server.stop,
     );
     expect(run.violations.map(violation => violation.check).join()).toMatch(check);
-    expect(reportOf(run)).toContain('data:image/png');
+    expect(reportOf(run, '')).toContain('data:image/png');
   });

@@ -1,24 +1,18 @@
-/** One run: opens the peers, plays the schedule, lets everything heal, and checks the screens. */
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { Browser } from '@playwright/test';
+/** One run of the swarm: the chaos of `peerloom/playwright` with the app's own actions and checks. */
+import type { Browser, Page } from '@playwright/test';
+import type { DocumentId } from '../../src/base/ids.ts';
 import { errorMessage } from '../../src/base/errors.ts';
-import { checkHistory, checkLeaders } from './checks.ts';
-import type { Operation, Run, Screens, Violation } from './history.ts';
-import { Monitor } from './monitor.ts';
-import { Nemesis, type Server } from './nemesis.ts';
-import { Peer, stuckAfterMs } from './peer.ts';
-import {
-  aimed,
-  describeAction,
-  describeFault,
-  nameOf,
-  processKinds,
-  scheduleOf,
-  type Fault,
-  type Plan,
-  type Schedule,
-  type Step,
-} from './schedule.ts';
+import { ChaosRun, holdsWithin, stuckAfterMs } from '../../src/playwright/chaos/run.ts';
+import type { Plan } from '../../src/playwright/chaos/schedule.ts';
+import type { Check, Operation as Mark, Timeline } from '../../src/playwright/chaos/timeline.ts';
+import type { Copy } from '../../src/playwright/convergence.ts';
+import { nameOf, type Peer } from '../../src/playwright/peer.ts';
+import type { Server } from '../../src/playwright/server.ts';
+import { Testbed } from '../../src/playwright/testbed.ts';
+import '../support/writer.ts';
+import { checkedIn, checkHistory } from './checks.ts';
+import type { Operation, Screens } from './history.ts';
+import { describeAction, scheduleOf, type Action, type Schedule } from './schedule.ts';
 import { createDocuments, perform, readScreens } from './screens.ts';
 
 const progressEveryMs = 5000;
@@ -28,260 +22,224 @@ const heapSettledMs = 120_000;
 const heapNoiseBytes = 4_000_000;
 /** The log is kept for good. */
 const heapBytesPerBatch = 4000;
-const screenshotsMax = 4;
 
 type Say = (line: string) => void;
 
-const firstLine = (error: unknown): string => errorMessage(error).split('\n')[0] ?? '';
-const batchesOf = ({ state }: Peer): number =>
-  Object.values(state?.clock ?? {}).reduce((sum, count) => sum + count, 0);
-
-async function holdsWithin(ms: number, holds: () => Promise<boolean> | boolean): Promise<boolean> {
-  const untilMs = performance.now() + ms;
-  while (!(await holds())) {
-    if (performance.now() > untilMs) return false;
-    await sleep(250);
-  }
-  return true;
-}
-
 /** Rejects if the run could not be made. What the app did wrong in it is in `violations`. */
-export async function runSwarm(browser: Browser, server: Server, plan: Plan, say: Say): Promise<Run> {
+export async function runSwarm(browser: Browser, server: Server, plan: Plan, say: Say): Promise<Timeline> {
   const schedule = scheduleOf(plan);
-  const peers: Peer[] = [];
+  const testbed = new Testbed(browser, server, 2 * stuckAfterMs);
   try {
-    await openPeers(peers, { browser, server, plan, schedule, say });
-    return await new Swarm(peers, server, plan, schedule, say).run();
+    await openPeers(testbed, server.url, plan, schedule, say);
+    return await new Swarm(testbed, plan, schedule, say).run();
   } finally {
-    await Promise.all(peers.map(peer => peer.close()));
+    await testbed.close();
   }
 }
 
-interface Setting {
-  readonly browser: Browser;
-  readonly server: Server;
-  readonly plan: Plan;
-  readonly schedule: Schedule;
-  readonly say: Say;
+async function openPeer(testbed: Testbed, url: string): Promise<Page> {
+  const peer = await testbed.add({
+    viewport: { width: 1000, height: 640 },
+    // Each offline copy would take the processor for seconds.
+    serviceWorkers: 'block',
+    reducedMotion: 'reduce',
+  });
+  peer.page.context().setDefaultTimeout(stuckAfterMs);
+  await peer.load(url);
+  await peer.page.waitForFunction(() => globalThis.peerloom !== undefined, undefined, { polling: 100 });
+  await peer.page.evaluate(name => {
+    const session = globalThis.peerloom?.session;
+    session?.setProfile({ ...session.profile(), name });
+  }, peer.name);
+  return peer.page;
 }
 
-async function openPeers(peers: Peer[], { browser, server, plan, schedule, say }: Setting): Promise<void> {
+async function openPeers(
+  testbed: Testbed,
+  url: string,
+  plan: Plan,
+  { slots }: Schedule,
+  say: Say,
+): Promise<void> {
+  const { peers } = testbed;
   const voters: 3 | 5 = plan.peers >= 5 ? 5 : 3;
-  const founder = await Peer.open(browser, 0, server.url);
-  peers.push(founder);
-  await createDocuments(founder.page, schedule.slots);
-  await founder.page.waitForFunction(() => globalThis.peerloom?.session.group.confirmers !== undefined);
-  const link = await founder.page.evaluate(count => {
+  const founder = await openPeer(testbed, url);
+  await createDocuments(founder, slots);
+  await founder.waitForFunction(() => globalThis.peerloom?.session.group.confirmers !== undefined);
+  const link = await founder.evaluate(count => {
     const session = globalThis.peerloom?.session;
     session?.group.confirmers?.choose('majority', count);
     return session?.shareLink() ?? '';
   }, voters);
   while (peers.length < plan.peers) {
-    peers.push(await Peer.open(browser, peers.length, link));
+    await openPeer(testbed, link);
     if (peers.length % 4 === 0) say(`${String(peers.length)} of ${String(plan.peers)} peers are open`);
   }
-  const isReady = await holdsWithin(2 * stuckAfterMs, async () => {
-    for (const peer of peers) peer.state = await peer.read([]);
-    return peers.every(
-      ({ state }) => state?.voters === voters && state.fingerprint === founder.state?.fingerprint,
-    );
-  });
-  if (!isReady) throw new Error('The peers did not all meet. The machine may be too small for so many.');
+  await testbed.sync('Opening the peers', peers);
+  const allVote = async () => (await testbed.copiesOf(peers)).every(({ store }) => store?.voters === voters);
+  if (!(await holdsWithin(2 * stuckAfterMs, allVote)))
+    throw new Error(`The peers did not agree on their voters.\n${await testbed.report()}`);
   say(`${String(plan.peers)} peers have one copy, and ${String(voters)} of them vote`);
+}
+
+/** Of all sheets. */
+const ownRequestIds = (page: Page): Promise<string[]> =>
+  page.evaluate(() => {
+    const session = globalThis.peerloom?.session;
+    if (session === undefined) return [];
+    const ids = session.catalogue.document.map('documents').keys() as DocumentId[];
+    return ids
+      .flatMap(id => session.valuesOf(id).document.map('wishes').keys())
+      .filter(id => id.startsWith(session.deviceId));
+  });
+
+/** Bytes that survive a collection. */
+async function heapBytesOf(page: Page): Promise<number> {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('HeapProfiler.collectGarbage');
+  const { usedSize } = await devtools.send('Runtime.getHeapUsage');
+  await devtools.detach();
+  return usedSize;
+}
+
+function markOf({ peer, action, invokedMs, state, outcome }: Operation): Mark {
+  const end = outcome === undefined ? '' : `, ${outcome.type} at ${(outcome.atMs / 1000).toFixed(1)} s`;
+  return {
+    peer,
+    invokedMs,
+    text: `${describeAction(action)} (${state}${end})`,
+    isLarge: action.type === 'book',
+  };
 }
 
 class Swarm {
   readonly #peers: readonly Peer[];
-  readonly #plan: Plan;
   readonly #schedule: Schedule;
-  readonly #say: Say;
-  readonly #nemesis: Nemesis;
-  readonly #monitor: Monitor;
-  readonly #startMs = performance.now();
+  readonly #run: ChaosRun;
   readonly #operations: Operation[] = [];
-  readonly #faults: Fault[] = [];
-  readonly #violations: Violation[] = [];
-  readonly #stuck = new Set<Peer>();
-  readonly #screenshots = new Map<number, Buffer>();
-  readonly #heaps = new Map<
-    Peer,
-    { readonly loads: number; readonly bytes: number; readonly batches: number }
-  >();
+  readonly #heaps = new Map<Peer, { loads: number; bytes: number; batches: number }>();
 
-  constructor(peers: readonly Peer[], server: Server, plan: Plan, schedule: Schedule, say: Say) {
-    this.#peers = peers;
-    this.#plan = plan;
+  constructor(testbed: Testbed, plan: Plan, schedule: Schedule, say: Say) {
+    this.#peers = testbed.peers;
     this.#schedule = schedule;
-    this.#say = line => say(`${(this.#nowMs() / 1000).toFixed(0).padStart(4)} s  ${line}`);
-    this.#nemesis = new Nemesis(peers, server);
-    this.#monitor = new Monitor(peers, this.#operations, this.#nowMs);
+    this.#run = new ChaosRun(testbed, plan, {
+      say,
+      observe: peer => this.#observe(peer),
+      obstacleOf: (peer, copies) => this.#obstacleOf(peer, copies),
+    });
   }
-  readonly #nowMs = (): number => performance.now() - this.#startMs;
 
-  async run(): Promise<Run> {
-    const stop = new AbortController();
+  async run(): Promise<Timeline> {
     const progress = setInterval(() => this.#reportProgress(), progressEveryMs);
+    const heaps = setTimeout(() => this.#noteHeaps(), heapSettledMs);
+    const steps = this.#schedule.steps.map(({ atMs, peer, action }) => ({
+      ...{ atMs, peer, text: describeAction(action) },
+      run: (actor: Peer) => this.#act(actor, action),
+    }));
     try {
-      await Promise.race([this.#monitor.watch(stop.signal), this.#playAndHeal()]);
+      await this.#run.play(steps);
     } finally {
       clearInterval(progress);
-      stop.abort();
+      clearTimeout(heaps);
     }
-    await this.#check();
-    const { leaders, distances, heals } = this.#monitor;
-    const [plan, faults, operations] = [this.#plan, this.#faults, this.#operations];
-    return {
-      plan,
-      faults,
-      operations,
-      leaders,
-      distances,
-      heals,
-      violations: this.#violations,
-      screenshots: this.#screenshots,
-    };
+    const timeline = await this.#run.finish([...(await this.#checkPages()), ...(await this.#checkScreens())]);
+    return { ...timeline, operations: this.#operations.map(markOf) };
   }
 
-  async #playAndHeal(): Promise<void> {
-    const { steps, faults } = this.#schedule;
-    const isOfProcess = ({ kind }: Fault): boolean => processKinds.some(one => one === kind);
-    await Promise.all([
-      ...steps.map(step => sleep(step.atMs).then(() => this.#act(step))),
-      this.#inflict(faults.filter(isOfProcess)),
-      this.#inflict(faults.filter(fault => !isOfProcess(fault))),
-      sleep(this.#plan.seconds * 1000),
-      this.#plan.seconds * 1000 > heapSettledMs && sleep(heapSettledMs).then(() => this.#noteHeaps()),
-    ]);
-    this.#say('all faults have ended: waiting for one copy');
-    // A reading from before the last action would show copies that are equal without it.
-    await Promise.all(this.#peers.map(peer => this.#monitor.read(peer)));
-    if (await holdsWithin(stuckAfterMs, () => this.#unsettled().length === 0)) return;
-    for (const [peer, text] of this.#unsettled()) await this.#noteStuck(peer, text);
+  async #act({ index, page, loads }: Peer, action: Action): Promise<void> {
+    const operation: Operation = { peer: index, action, invokedMs: this.#run.nowMs(), state: 'running' };
+    this.#operations.push(operation);
+    // After a load, the space is open before the screens are.
+    if (action.type === 'book') await page.waitForFunction(() => globalThis.peerloom !== undefined);
+    const known = action.type === 'book' ? await ownRequestIds(page) : undefined;
+    const isDone = await perform(page, operation);
+    if (isDone && known !== undefined)
+      operation.requestId = (await ownRequestIds(page)).find(id => !known.includes(id));
+    Object.assign(operation, { state: isDone ? 'done' : 'skipped', load: loads });
   }
 
-  #act({ peer: index, action }: Step): Promise<void> | undefined {
-    const peer = this.#peers[index];
-    return peer?.inTurn(async () => {
-      if (this.#stuck.has(peer)) return;
-      const operation: Operation = { peer: index, action, invokedMs: this.#nowMs(), state: 'running' };
-      this.#operations.push(operation);
-      try {
-        const known = action.type === 'book' ? await peer.ownRequestIds() : undefined;
-        operation.state = (await perform(peer.page, operation)) ? 'done' : 'skipped';
-        if (operation.state === 'skipped') return;
-        if (known !== undefined)
-          operation.requestId = (await peer.ownRequestIds()).find(id => !known.includes(id));
-        peer.unsaved.push(operation);
-      } catch (error) {
-        operation.state = 'failed';
-        await this.#noteStuck(peer, `${describeAction(action)}: ${firstLine(error)}`, [operation]);
-      }
-    });
-  }
-
-  /** One after another, however late the one before has ended. */
-  async #inflict(faults: readonly Fault[]): Promise<void> {
-    for (const planned of faults) {
-      await sleep(Math.max(0, planned.fromMs - this.#nowMs()));
-      const fault = aimed(planned, this.#monitor.latestLeader?.peer);
-      if (this.#stuck.size > 0) return;
-      let fromMs = this.#nowMs();
-      try {
-        await this.#nemesis.inflict(fault, () => {
-          fromMs = this.#nowMs();
-          this.#monitor.faultBegan();
-          this.#say(describeFault(fault));
-        });
-      } catch (error) {
-        const peer = this.#peers[fault.peers[0] ?? -1];
-        if (peer === undefined) throw error;
-        await this.#noteStuck(peer, `${describeFault(fault)}: ${firstLine(error)}`);
-      }
-      this.#faults.push({ ...fault, fromMs, toMs: this.#nowMs() });
-      this.#monitor.faultEnded(fault, this.#nemesis.active.size > 0);
-    }
-  }
-
-  #unsettled(): (readonly [Peer, string])[] {
-    const [most] = this.#peers.toSorted((a, b) => batchesOf(b) - batchesOf(a));
-    const reasonOf = ({ index, state, unsaved }: Peer): string | undefined => {
-      if (unsaved.length > 0) return 'it has not saved its changes';
-      if (state?.fingerprint !== most?.state?.fingerprint)
-        return `it lacks changes of ${most?.name ?? ''}, or has others`;
-      if (state?.voters === 0) return 'it knows no leader';
-      const waits = ({ peer, state: done, action, outcome }: Operation): boolean =>
-        peer === index && action.type === 'book' && done === 'saved' && outcome === undefined;
-      return this.#operations.some(waits) ? 'a request of its own has no outcome' : undefined;
-    };
-    return this.#peers.flatMap(peer => {
-      const reason = this.#stuck.has(peer) ? undefined : reasonOf(peer);
-      return reason === undefined ? [] : [[peer, reason] as const];
-    });
-  }
-
-  async #noteStuck(peer: Peer, text: string, operations: readonly Operation[] = []): Promise<void> {
-    this.#stuck.add(peer);
-    this.#say(`${peer.name} is stuck: ${text}`);
-    this.#violations.push({
-      check: 'no peer is stuck',
-      text: `${peer.name}: ${text}`,
-      peers: [peer.index],
-      operations,
-    });
-    await this.#photograph(peer);
-  }
-  async #photograph(peer: Peer | undefined): Promise<void> {
-    if (peer === undefined || this.#screenshots.has(peer.index) || this.#screenshots.size >= screenshotsMax)
-      return;
-    // A page that hangs gives none.
-    const [picture] = await Promise.allSettled([peer.page.screenshot({ timeout: 10_000 })]);
-    if (picture.status === 'fulfilled') this.#screenshots.set(peer.index, picture.value);
-  }
-
-  async #noteHeaps(): Promise<void> {
-    await Promise.all(
-      this.#peers.map(peer =>
-        peer.inTurn(async () =>
-          this.#heaps.set(peer, {
-            loads: peer.loads,
-            bytes: await peer.heapBytes(),
-            batches: batchesOf(peer),
-          }),
-        ),
-      ),
+  #unsavedOf({ index, loads }: Peer): Operation[] {
+    return this.#operations.filter(
+      ({ peer, state, load }) => peer === index && state === 'done' && load === loads,
     );
   }
+  #observe(peer: Peer): (copies: readonly Copy[]) => Promise<void> {
+    // Only what was done before the question is covered by its answer.
+    const covered = this.#unsavedOf(peer);
+    return async ([copy]) => {
+      if (copy?.isStored === true) for (const operation of covered) operation.state = 'saved';
+      const undecided = this.#operations.filter(
+        one => one.peer === peer.index && one.requestId && !one.outcome,
+      );
+      if (undecided.length === 0) return;
+      const types = await peer.unlessAway(() =>
+        peer.page.evaluate(
+          ids => ids.map(id => globalThis.peerloom?.session.group.decisionOf(id)?.type),
+          undecided.map(({ requestId = '' }) => requestId),
+        ),
+      );
+      for (const [at, operation] of undecided.entries()) {
+        const type = types?.[at];
+        if (type === 'confirmed' || type === 'taken') operation.outcome ??= { type, atMs: this.#run.nowMs() };
+      }
+    };
+  }
+  #obstacleOf(peer: Peer, [copy]: readonly Copy[]): string | undefined {
+    if (this.#unsavedOf(peer).length > 0) return 'it has not saved its changes';
+    if ((copy?.store?.voters ?? 0) === 0) return 'it knows no leader';
+    const waits = ({ peer: index, state, action, outcome }: Operation): boolean =>
+      index === peer.index && action.type === 'book' && state === 'saved' && outcome === undefined;
+    return this.#operations.some(waits) ? 'a request of its own has no outcome' : undefined;
+  }
 
-  async #check(): Promise<void> {
-    const violations = this.#violations;
-    const report = (check: string, { index, name }: Peer, text: string): void =>
-      void violations.push({ check, text: `${name}: ${text}`, peers: [index], operations: [] });
-    violations.push(...checkLeaders(this.#monitor.leaders));
-    for (const peer of this.#peers.filter(one => !this.#stuck.has(one))) {
-      const links = peer.state?.links ?? 0;
-      if (links === 0 || links > linksMax) report('one to eight links', peer, `it has ${String(links)}`);
+  #batchesOf(peer: Peer): number {
+    return Object.values(this.#run.monitor.copiesOf(peer)[0]?.clock ?? {}).reduce(
+      (sum, count) => sum + count,
+      0,
+    );
+  }
+  #noteHeaps(): void {
+    for (const peer of this.#peers)
+      void this.#run.inTurn(peer, async () => {
+        const bytes = await heapBytesOf(peer.page);
+        this.#heaps.set(peer, { loads: peer.loads, bytes, batches: this.#batchesOf(peer) });
+      });
+  }
+
+  async #checkPages(): Promise<Check[]> {
+    const run = this.#run;
+    const links = { name: 'one to eight links', count: 0, of: 'peers' };
+    const heaps = { name: 'the heap grows only with the log', count: 0, of: 'heaps' };
+    for (const peer of this.#peers.filter(one => !run.stuck.has(one))) {
+      const linked = run.monitor.copiesOf(peer)[0]?.links ?? 0;
+      links.count++;
+      if (linked === 0 || linked > linksMax) run.violate(links.name, peer, `it has ${String(linked)}`);
       const before = this.#heaps.get(peer);
       if (before?.loads !== peer.loads) continue;
-      const grownBytes = (await peer.heapBytes()) - before.bytes;
-      if (grownBytes > heapNoiseBytes + heapBytesPerBatch * (batchesOf(peer) - before.batches))
-        report('the heap grows only with the log', peer, `it grew by ${(grownBytes / 1e6).toFixed(1)} MB`);
+      const grownBytes = (await heapBytesOf(peer.page)) - before.bytes;
+      heaps.count++;
+      if (grownBytes > heapNoiseBytes + heapBytesPerBatch * (this.#batchesOf(peer) - before.batches))
+        run.violate(heaps.name, peer, `it grew by ${(grownBytes / 1e6).toFixed(1)} MB`);
     }
+    return [links, heaps];
+  }
+
+  async #checkScreens(): Promise<Check[]> {
     const screens = await this.#readScreens();
-    violations.push(...checkHistory(this.#operations, screens));
-    for (const peer of this.#peers)
-      for (const error of new Set(peer.errors)) report('no page has an error', peer, error);
-    for (const index of violations.flatMap(({ peers }) => peers)) await this.#photograph(this.#peers[index]);
+    for (const violation of checkHistory(this.#operations, screens))
+      this.#run.violations.push({ ...violation, operations: violation.operations.map(markOf) });
+    return checkedIn(this.#operations, screens);
   }
   /** None if a peer is stuck: the others may then still be waiting for it. */
   async #readScreens(): Promise<Screens[]> {
-    if (this.#stuck.size > 0) return [];
-    this.#say('reading every screen');
+    if (this.#run.stuck.size > 0) return [];
+    this.#run.say('reading every screen');
     const screens = [];
     for (const peer of this.#peers) {
       try {
         screens.push(await readScreens(peer.page, peer.name, this.#schedule.slots));
       } catch (error) {
-        await this.#noteStuck(peer, `its screens do not show: ${firstLine(error)}`);
+        this.#run.noteStuck(peer, `its screens do not show: ${errorMessage(error)}`);
         return [];
       }
     }
@@ -289,8 +247,8 @@ class Swarm {
   }
 
   #reportProgress(): void {
-    const leader = this.#monitor.latestLeader;
-    const batches = this.#monitor.distances.at(-1)?.batches ?? 0;
+    const { latestLeader: leader, distances } = this.#run.monitor;
+    const batches = distances.at(-1)?.batches ?? 0;
     const parts = [
       `${String(this.#operations.length)} of ${String(this.#schedule.steps.length)} operations`,
       `copies ${String(batches)} ${batches === 1 ? 'batch' : 'batches'} apart`,
@@ -298,6 +256,6 @@ class Swarm {
         ? 'no leader yet'
         : `last leader ${nameOf(leader.peer)}, term ${String(leader.term)}`,
     ];
-    this.#say(parts.join('; '));
+    this.#run.say(parts.join('; '));
   }
 }

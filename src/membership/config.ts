@@ -81,6 +81,13 @@ export const reapAfterMs = 30_000;
  */
 export const tombstoneMs = 24 * 3_600_000;
 
+/** How many heartbeats judge a neighbour's slowness. */
+export const latenessWindow = 30;
+/** A heartbeat this late is no sign of slowness: an idle tab ticks twice a second. */
+export const punctualMs = 500;
+/** Beyond this, a link would be given up before an election. */
+export const slownessMax = 8;
+
 /** A tick this late means that we slept, not the others. */
 export const wakeAfterMs = 5000;
 /** Ticks come every 250 ms. If one comes later than this, we are probably slow ourselves. */

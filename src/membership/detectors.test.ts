@@ -5,6 +5,7 @@ import type { ReplicaId } from '../base/ids.ts';
 import { LocalHealth } from './local-health.ts';
 import { PhiAccrual, phiOf } from './phi-accrual.ts';
 import { Suspicion, suspicionTimeoutMs } from './suspicion.ts';
+import { Lateness } from './lateness.ts';
 
 const config = { windowMax: 100, deviationMinMs: 100, pauseMs: 800, firstIntervalMs: 1000, sampleBelow: 3 };
 
@@ -78,17 +79,24 @@ test('[MEM2] an outage is not sampled as a heartbeat interval, and does not dela
   expect(phi.phi(82_500)).toBeGreaterThan(8);
 });
 
-test.each([2500, 4000])('[MEM2] a lasting slowdown from 1 s to %d ms is learned', intervalMs => {
-  const phi = new PhiAccrual(config, 0);
-  for (let at = 0; at <= 120_000; at += 1000) phi.heartbeat(at);
-  const alarms: number[] = [];
-  for (let beat = 1; beat <= 200; beat++) {
-    if (phi.phi(120_000 + beat * intervalMs) > 8) alarms.push(beat);
-    phi.heartbeat(120_000 + beat * intervalMs);
-  }
-  expect(alarms.filter(beat => beat > 12)).toEqual([]);
-  expect(phi.meanMs).toBe(intervalMs);
-});
+test.each([
+  [2500, config.pauseMs],
+  [4000, config.pauseMs],
+  [2500, 0],
+])(
+  '[MEM2] a lasting slowdown from 1 s to %d ms is learned in three beats, with a pause of %d ms',
+  (intervalMs, pauseMs) => {
+    const phi = new PhiAccrual({ ...config, pauseMs }, 0);
+    for (let at = 0; at <= 120_000; at += 1000) phi.heartbeat(at);
+    const alarms: number[] = [];
+    for (let beat = 1; beat <= 200; beat++) {
+      if (phi.phi(120_000 + beat * intervalMs) > 8) alarms.push(beat);
+      phi.heartbeat(120_000 + beat * intervalMs);
+    }
+    expect(alarms).toEqual([1, 2, 3]);
+    expect(phi.meanMs).toBe(intervalMs);
+  },
+);
 
 test('[MEM2] a long interval interrupted by a non-heartbeat message is not sampled', () => {
   const phi = new PhiAccrual(config, 0);
@@ -161,4 +169,22 @@ test('[MEM10] a slow member gives others more time, and less again once it is he
   expect(health.multiplier).toBe(9);
   for (let n = 0; n < 4 * 8; n++) health.ticked(250);
   expect(health.multiplier).toBe(1);
+});
+
+test('[MEM6] heartbeats that keep coming late are slowness, but lost ones and a single stall are not', () => {
+  const slownessAfter = (beats: (readonly [sequences: number, gapMs: number])[]): number => {
+    const lateness = new Lateness();
+    let [sequence, nowMs] = [0, 0];
+    for (const [sequences, gapMs] of beats) lateness.heartbeat((sequence += sequences), (nowMs += gapMs));
+    return lateness.slowness;
+  };
+  const repeated = (...beats: (readonly [number, number])[]) =>
+    Array.from({ length: 10 }, () => beats).flat();
+  expect(slownessAfter(repeated([1, 880], [1, 1120]))).toBe(1);
+  expect(slownessAfter(repeated([1, 1000], [3, 3000]))).toBe(1);
+  expect(slownessAfter([...repeated([1, 1000]), [1, 30_000]])).toBe(1);
+  expect(slownessAfter(repeated([1, 2500]))).toBeGreaterThan(3);
+  expect(slownessAfter(repeated([1, 1000], [1, 1000], [1, 3000], [1, 500]))).toBeGreaterThan(3);
+  const calm = Array.from({ length: 6 }, () => repeated([1, 1000])).flat();
+  expect(slownessAfter([...repeated([1, 2500]), ...calm])).toBe(1);
 });

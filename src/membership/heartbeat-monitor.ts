@@ -33,6 +33,7 @@ import type { GossipMessage } from './messages.ts';
 import { PhiAccrual, type FailureDetector } from './phi-accrual.ts';
 import { prefixOf } from './record.ts';
 import type { Table } from './table.ts';
+import { Lateness } from './lateness.ts';
 
 export interface MonitorContext {
   readonly self: ReplicaId;
@@ -59,6 +60,7 @@ const phiConfig = {
 
 interface Watch {
   readonly phi: FailureDetector;
+  readonly lateness: Lateness;
   /** The sequence number of its last heartbeat. */
   sequence: number;
   doubtedMs: number | undefined;
@@ -96,6 +98,7 @@ export class HeartbeatMonitor {
     const phi = this.#context.detectorFrom?.(nowMs) ?? new PhiAccrual(phiConfig, nowMs);
     this.#watches.set(peer, {
       phi,
+      lateness: new Lateness(),
       sequence: -1,
       doubtedMs: undefined,
       probedMs: -Infinity,
@@ -126,9 +129,18 @@ export class HeartbeatMonitor {
 
   heartbeat(peer: ReplicaId, sequence: number): void {
     const watch = this.#watches.get(peer);
-    if (watch === undefined) return;
-    if (sequence > watch.sequence) watch.phi.heartbeat(this.#context.nowMs());
-    watch.sequence = Math.max(watch.sequence, sequence);
+    if (watch === undefined || sequence <= watch.sequence) return;
+    watch.sequence = sequence;
+    watch.phi.heartbeat(this.#context.nowMs());
+    watch.lateness.heartbeat(sequence, this.#context.nowMs());
+  }
+  /** That of `peer`, or of most neighbours if that is more. If we are slow ourselves, all of them seem so. */
+  slowness(peer: ReplicaId | undefined): number {
+    const all = Array.from(this.#watches.values(), ({ lateness }) => lateness.slowness).sort((a, b) => a - b);
+    return Math.max(
+      all[(all.length - 1) >> 1] ?? 1,
+      (peer && this.#watches.get(peer)?.lateness.slowness) ?? 1,
+    );
   }
   /** Something came from it. */
   alive(peer: ReplicaId): void {

@@ -174,6 +174,10 @@ export class Membership {
   phiOf(peer: ReplicaId): number | undefined {
     return this.#monitor.phi(peer);
   }
+  /** By which factor others' timeouts should grow, because this member or most neighbours are slow (MEM6). */
+  slowness(peer: ReplicaId | undefined): number {
+    return this.#monitor.slowness(peer);
+  }
   /**
    * Whether we receive nothing from this neighbour. Either it has been silent for too long by our own
    * patience, or for long enough that we do not contradict others who accuse it. Undefined for all others.

@@ -30,7 +30,8 @@ export interface PhiConfig {
   readonly firstIntervalMs: number;
   /**
    * An interval that ends a silence this improbable is no sample: it was an outage, and would
-   * excuse the next one. From the third in a row on, the line has become slower, and they count.
+   * excuse the next one. From the third in a row on, the line has become slower, and the window
+   * begins anew with the shortest of them.
    */
   readonly sampleBelow: number;
 }
@@ -80,8 +81,8 @@ export class PhiAccrual {
   #heardMs: number;
   /** Whether we saw the heartbeat that began the present interval. */
   #began = false;
-  /** How many intervals in a row have reached `sampleBelow`. */
-  #outages = 0;
+  /** The latest intervals, while each of them has reached `sampleBelow`. */
+  #outages: number[] = [];
 
   constructor(config: PhiConfig, nowMs: number) {
     for (const name of ['windowMax', 'deviationMinMs', 'pauseMs', 'firstIntervalMs', 'sampleBelow'] as const)
@@ -98,9 +99,11 @@ export class PhiAccrual {
 
   heartbeat(nowMs: number): void {
     const intervalMs = Math.round(nowMs - this.#heartbeatMs);
-    this.#outages = this.phi(nowMs) >= this.#config.sampleBelow ? this.#outages + 1 : 0;
-    const outage = this.#outages > 0 && this.#outages <= outagesMax;
-    if (this.#began && intervalMs >= 0 && !outage) this.#sample(Math.min(intervalMs, this.#intervalMaxMs));
+    if (this.phi(nowMs) < this.#config.sampleBelow) {
+      this.#outages = [];
+      if (this.#began && intervalMs >= 0) this.#sample(Math.min(intervalMs, this.#intervalMaxMs));
+    } else if (this.#began && this.#outages.push(intervalMs) > outagesMax)
+      this.#assume(Math.min(...this.#outages));
     this.#heartbeatMs = nowMs;
     this.#began = true;
     this.alive(nowMs);
@@ -116,17 +119,22 @@ export class PhiAccrual {
   /** Forgets what it knows about the line, and takes `nowMs` as a sign of life. */
   reset(nowMs: number): void {
     checkType('nowMs', nowMs, 'number');
-    this.#intervals = [];
-    this.#next = this.#sum = this.#squares = this.#outages = 0;
-    const { firstIntervalMs } = this.#config;
-    // These samples have the wanted mean and deviation. There are enough of them that one hiccup of
-    // a young link does not excuse a long silence.
-    for (let n = 0; n < firstSamples / 2; n++) {
-      this.#sample(Math.round(firstIntervalMs * 0.75));
-      this.#sample(Math.round(firstIntervalMs * 1.25));
-    }
+    this.#assume(this.#config.firstIntervalMs);
     this.#heardMs = nowMs;
     this.#began = false;
+  }
+  /**
+   * Begins a window with this mean, and a quarter of it as the deviation. It has enough samples that one hiccup
+   * does not excuse a long silence.
+   */
+  #assume(intervalMs: number): void {
+    this.#intervals = [];
+    this.#outages = [];
+    this.#next = this.#sum = this.#squares = 0;
+    for (let n = 0; n < firstSamples / 2; n++) {
+      this.#sample(Math.round(intervalMs * 0.75));
+      this.#sample(Math.round(intervalMs * 1.25));
+    }
   }
 
   get meanMs(): number {

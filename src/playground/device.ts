@@ -1,6 +1,6 @@
 /** What the playground's page and a frame know of each other. They share a thread, and call each other directly. */
 import type { Observation } from '../app/network/observation.ts';
-import type { LinkConditions } from '../app/runtime/network-levers.ts';
+import type { LinkConditions } from '../space/runtime/peer-conditions.ts';
 import type { ReplicaId } from '../base/ids.ts';
 import type { Profile } from '../replica/peers/profile.ts';
 import type { VoterCount } from '../services/bookings/who-confirms.ts';

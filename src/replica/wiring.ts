@@ -230,6 +230,7 @@ export class Wiring {
         return connection.isOnline ? reached : reached.filter(({ replicaId }) => this.canReach(replicaId));
       },
       hasLeft: (peer, device) => this.#peerNetwork?.members.hasLeft(peer, device) === true,
+      slowness: leader => this.#peerNetwork?.members.slowness(leader) ?? 1,
       ...output,
     });
     if (this.#isRaftGroupPaused) this.#raftGroup.setPaused(true);

@@ -25,6 +25,7 @@ export { TransactionTooLarge } from '../replica/documents/documents.ts';
 export type * from './values/exports.ts';
 export type { SpaceText } from './space-text.ts';
 export type { Network, SpaceMember } from './network.ts';
+export type { InspectedLack, InspectedLink, InspectedPeer, Inspection } from './inspection.ts';
 export type { SpaceStatus } from './status.ts';
 export * from './files/exports.ts';
 export * from './store/exports.ts';

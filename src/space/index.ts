@@ -10,6 +10,7 @@ import { Space } from './space.ts';
 import { openInstance } from './tab/instances.ts';
 import { checkSecureContext, openInPage } from './tab/open-in-page.ts';
 import { listInPage, pageDirectory as directory } from './tab/page-directory.ts';
+import { testHook } from './tab/test-hook.ts';
 
 export * from './exports.ts';
 /** The options of `openSpace`. */
@@ -47,19 +48,22 @@ export async function openSpace(given: BrowserOptions = {}): Promise<Space> {
   if (typeof given === 'string')
     throw new TypeError('openSpace() takes an object, such as { link } or { name }');
   const options = { ...given };
-  const { signaling = [], instance, signal } = options;
+  const { instance, signal } = options;
   signal?.throwIfAborted();
   checkOptions(options, ['instance']);
   // A bad link must not close the instance that is open.
   if (options.link !== undefined) invitationOf(options.link);
   checkSecureContext();
+  return openInstance(instance, () => testHook()?.openSpace(options, openHere) ?? openHere(options));
+}
+
+function openHere(options: SpaceOptions): Promise<Space> {
+  const { signaling = [] } = options;
   const open = (link: string | undefined): Promise<Space> => {
     const invitation = link === undefined ? undefined : invitationOf(link);
     return Space.open(runtime => openInPage(invitation, signaling, runtime), { ...options, link }, directory);
   };
-  return openInstance(instance, () =>
-    openByName({ directory, open, delete: link => deleteSpace({ link }) }, options),
-  );
+  return openByName({ directory, open, delete: link => deleteSpace({ link }) }, options);
 }
 
 /** The spaces of which this browser has a copy for this site, the last opened first. */

@@ -1,7 +1,6 @@
 /** The mesh as programs see it: who is in it, and switches with which to test partitions. */
 import { checkType } from '../base/arguments.ts';
 import type { DeviceId, ReplicaId } from '../base/ids.ts';
-import type { LinkId } from '../net/transport.ts';
 import type { ReplicaDriver } from '../replica/replica-driver.ts';
 import type { PeerState } from '../replica/status.ts';
 import type { SpaceRuntime } from './runtime/space-runtime.ts';
@@ -34,19 +33,12 @@ export class Network {
   readonly [Symbol.toStringTag] = 'Network';
   readonly #runtime: SpaceRuntime;
   readonly #cut = new Set<ReplicaId>();
-  /** Each member's last link. One that comes back has a new link. */
-  readonly #links = new Map<ReplicaId, LinkId>();
   #isOnline = true;
 
   /** @internal */
   constructor(runtime: SpaceRuntime) {
     this.#runtime = runtime;
-    const { mesh } = runtime.platform.network;
-    mesh.isCut = peer => this.#cut.has(peer);
-    mesh.subscribe(event => {
-      if (event.type === 'link-up' && event.replicaId !== undefined)
-        this.#links.set(event.replicaId, event.linkId);
-    });
+    runtime.platform.network.mesh.conditions.switchesOf = peer => ({ cut: this.#cut.has(peer) });
   }
 
   /** The state of the switch, whether or not anybody is reachable. */
@@ -70,7 +62,6 @@ export class Network {
     checkType('on', on, 'boolean');
     if (on) this.#cut.delete(id);
     else this.#cut.add(id);
-    const link = this.#links.get(id);
-    if (link !== undefined) this.#runtime.platform.network.mesh.setLink(link, on);
+    this.#runtime.platform.network.mesh.conditions.changed();
   }
 }

@@ -43,6 +43,9 @@ import { Messages } from './transient/messages.ts';
 import { overlayOf } from './transient/overlay.ts';
 import { Transient } from './transient/transient.ts';
 import { until, type Watched } from './until.ts';
+import { inspectionOf, type Inspection } from './inspection.ts';
+import { describeInspection } from './inspection-text.ts';
+import { counted, waiting, type Wait } from './waits.ts';
 
 /** Which copies `whenDelivered` waits for. */
 export interface DeliveryOptions extends WaitOptions {
@@ -291,6 +294,13 @@ export class Space {
     return membersOf(this.runtime.driver);
   }
 
+  /** Who lacks what from whom, each link's route, and what each wait is waiting for. It is meant for debugging. */
+  inspect(): Inspection {
+    const { driver, platform } = this.runtime;
+    const inspection = inspectionOf(driver, platform.network.mesh, id => this.#authorOf(id)?.name);
+    return Object.defineProperty(inspection, 'toString', { value: () => describeInspection(inspection) });
+  }
+
   /** Transactions, locks and watches on the space's Raft group (docs/store.md). */
   get store(): Store {
     if (this.#store === undefined) throw new TypeError('space.store needs openSpace({ store: true })');
@@ -310,7 +320,8 @@ export class Space {
    */
   async token(options: WaitOptions = {}): Promise<string> {
     const signal = signalOf('space.token()', options);
-    await this.#until(() => this.status.kept, signal);
+    const describe = () => `token() waits for the disk (${this.status.refused ?? 'writing'})`;
+    await this.#until(describe, () => this.status.kept, signal);
     const documents = afterRead(newSession, this.runtime.replica.clock);
     return encodeToken(this.runtime.spaceId, {
       documents,
@@ -322,17 +333,20 @@ export class Space {
     const signal = signalOf('space.reach()', options);
     const { documents, store } = decodeToken(this.runtime.spaceId, token);
     const { driver } = this.runtime;
-    const hasAll = (): boolean => missingFrom(documents, clock => driver.replica.lacks(clock)) === 0;
-    await this.#until(() => hasAll() && !driver.replica.lacksStates, signal);
+    const missing = (): number => missingFrom(documents, clock => driver.replica.lacks(clock));
+    const describe = () =>
+      `reach() waits for ${missing() > 0 ? counted(missing(), 'change') : 'the documents of its reading link'}`;
+    await this.#until(describe, () => missing() === 0 && !driver.replica.lacksStates, signal);
     if (store !== undefined && !driver.replica.isReader)
       await this.#store?.get('', { ...options, after: token });
   }
   async #until(
+    describe: Wait,
     condition: () => boolean,
     signal: AbortSignal | undefined,
     watched: Watched = this.runtime.driver,
   ): Promise<void> {
-    if (await until(watched, condition, signal)) return;
+    if (await waiting(this.runtime.driver, describe, until(watched, condition, signal))) return;
     signal?.throwIfAborted();
     throw new SpaceClosed();
   }
@@ -346,7 +360,10 @@ export class Space {
     const { mailbox = false, signal } = options;
     if (mailbox && this.#mailbox === undefined)
       throw new TypeError("whenSynced({ mailbox: true }) needs openSpace({ mailbox: true }), or 'if-on'");
-    return this.#until(() => this.status.synced || (mailbox && this.#mailbox?.isCaughtUp === true), signal);
+    const describe = () =>
+      `whenSynced() waits for ${this.#synced.lacked}${mailbox ? ', or for the mailbox' : ''}`;
+    const isSynced = () => this.status.synced || (mailbox && this.#mailbox?.isCaughtUp === true);
+    return this.#until(describe, isSynced, signal);
   }
 
   /**

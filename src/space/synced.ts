@@ -6,6 +6,7 @@ import type { Link } from '../replica/peers/peers.ts';
 import type { ReplicaDriver } from '../replica/replica-driver.ts';
 import type { SyncStatus } from '../replica/status.ts';
 import type { Locks } from './access/api.ts';
+import { counted } from './waits.ts';
 
 /** @internal */
 export class Synced {
@@ -38,6 +39,14 @@ export class Synced {
     );
     if (links.length === 0) return copies.known === 1 && this.#access.state.isFounder;
     return links.every(link => this.#caughtUp.has(link));
+  }
+
+  /** What it is waiting for, while it does not hold. */
+  get lacked(): string {
+    const links = [...this.#driver.replica.links].filter(({ silent }) => !silent);
+    const ahead = Math.max(0, ...links.map(({ clock }) => clock.ahead));
+    if (ahead > 0) return `${counted(ahead, 'change')} that a peer has`;
+    return links.length > 0 && this.#hasHistory ? 'its peers’ history' : 'a peer that has the space';
   }
 
   /**

@@ -2,6 +2,7 @@
  * `peerloom/testing`: several devices in one Node process, on an in-memory network that a test can
  * partition. Everything above the links is real: signatures, the disk, Raft and time.
  */
+import { setMaxListeners } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +12,12 @@ import { FolderDirectory } from './process/folder-directory.ts';
 import { MemoryNetwork } from './process/memory-network.ts';
 import { openInFolder } from './process/open-in-folder.ts';
 import { Space } from './space.ts';
+import { waitsOf } from './waits.ts';
+import { labelOf } from './inspection-text.ts';
+import { describeCopies } from './copies-report.ts';
+import type { InspectedPeer } from './inspection.ts';
+
+const lookEveryMs = 100;
 
 /** The options of a test network. */
 export interface TestNetworkOptions {
@@ -19,6 +26,11 @@ export interface TestNetworkOptions {
    * then have a store by default, and opening the last of these devices resolves once all of them vote.
    */
   readonly voters?: 3 | 5 | undefined;
+  /**
+   * `sync()`, and the wait for the voters, reject with every space's `inspect()` once they have come no further
+   * for this long. By default 20 seconds.
+   */
+  readonly timeoutMs?: number | undefined;
 }
 
 /** The options of a space on a test network. */
@@ -55,8 +67,11 @@ export class TestNetwork {
   /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
   readonly [Symbol.toStringTag] = 'TestNetwork';
   readonly #network = new MemoryNetwork(setImmediate);
-  readonly #spaces: Space[] = [];
+  /** With the names of their devices. */
+  readonly #spaces = new Map<Space, string>();
+  readonly #timeoutMs: number;
   readonly #devices = new Map<string, number>();
+  #groups: readonly (readonly string[])[] = [];
   #folder: Promise<string> | undefined;
   #link: Promise<string> | undefined;
   readonly #voters: TestNetworkOptions['voters'];
@@ -64,7 +79,10 @@ export class TestNetwork {
   readonly #candidates = new Map<string, Space>();
 
   constructor(options: TestNetworkOptions = {}) {
-    checkKnown('TestNetwork', options, ['voters']);
+    checkKnown('TestNetwork', options, ['voters', 'timeoutMs']);
+    const { timeoutMs = 20_000 } = options;
+    if (!(timeoutMs > 0)) throw new RangeError(`timeoutMs must be above 0; got ${String(timeoutMs)}`);
+    this.#timeoutMs = timeoutMs;
     if (![undefined, 3, 5].includes(options.voters))
       throw new RangeError(`voters must be 3 or 5; got ${String(options.voters)}`);
     this.#voters = options.voters;
@@ -103,7 +121,7 @@ export class TestNetwork {
     };
     const directory = new FolderDirectory(folderOptions.dataDir);
     const space = await Space.open(runtime => openInFolder(folderOptions, runtime), options, directory);
-    this.#spaces.push(space);
+    this.#spaces.set(space, device);
     if (options.store === true) await this.#addVoter(device, space);
     return space;
   }
@@ -112,13 +130,16 @@ export class TestNetwork {
     if (count === undefined || candidates.size === count) return;
     if (candidates.size === 0) space.internals.group?.confirmers.choose('majority', count);
     if (candidates.set(device, space).size < count) return;
-    for (const { internals } of candidates.values()) {
-      const isInEffect = (): boolean => {
-        const status = internals.group?.confirmers.status();
-        return status?.voters.length === count && status.pending === undefined;
-      };
-      await internals.until(isInEffect, undefined);
-    }
+    await this.#unlessStalled('network.open()', [...candidates.values()], async signal => {
+      for (const { internals } of candidates.values()) {
+        const status = () => internals.group?.confirmers.status();
+        await internals.until(
+          () => `it waits for ${String(count)} voters, and knows ${String(status()?.voters.length ?? 0)}`,
+          () => status()?.voters.length === count && status()?.pending === undefined,
+          signal,
+        );
+      }
+    });
   }
 
   /**
@@ -130,6 +151,7 @@ export class TestNetwork {
       throw new TypeError("partition() takes arrays of names, such as partition(['ana'], ['bo'])");
     const unknown = groups.flat().find(device => !this.#devices.has(device));
     if (unknown !== undefined) throw new RangeError(`no device "${unknown}" was opened on this network`);
+    this.#groups = groups;
     this.#network.partition(groups);
   }
   /** Ends the partition. */
@@ -137,18 +159,62 @@ export class TestNetwork {
     this.partition();
   }
 
-  /** Resolves once each of `spaces` has everything that any of them had when this was called, also in a Yjs provider. */
+  /**
+   * Resolves once each of `spaces` has everything that any of them had when this was called, also in a Yjs provider.
+   * If that stalls for `timeoutMs`, it rejects with an error that says who lacks what.
+   */
   async sync(...spaces: readonly Space[]): Promise<void> {
     if (spaces.length < 2)
       throw new TypeError('network.sync() needs two or more spaces, as in sync(ana, bo)');
     for (const { flushers } of spaces) flushers.notify();
-    const tokens = await Promise.all(spaces.map(space => space.token()));
-    await Promise.all(spaces.flatMap(space => tokens.map(token => space.reach(token))));
+    await this.#unlessStalled('network.sync()', spaces, async signal => {
+      const tokens = await Promise.all(spaces.map(space => space.token({ signal })));
+      await Promise.all(spaces.flatMap(space => tokens.map(token => space.reach(token, { signal }))));
+    });
+  }
+
+  async #unlessStalled(
+    call: string,
+    spaces: readonly Space[],
+    wait: (signal: AbortSignal) => Promise<void>,
+  ): Promise<void> {
+    const stop = new AbortController();
+    // Each pair of spaces has a wait.
+    setMaxListeners(0, stop.signal);
+    let [progress, stalledMs] = ['', 0];
+    // It counts its own turns, so the time for which the process is busy is no stall.
+    const timer = setInterval(() => {
+      const now = spaces.flatMap(({ runtime }) => waitsOf(runtime.driver)).join();
+      stalledMs = now === progress ? stalledMs + lookEveryMs : 0;
+      progress = now;
+      if (stalledMs < this.#timeoutMs) return;
+      const title = `${call} has come no further for ${String(this.#timeoutMs)} ms.`;
+      stop.abort([title, ...this.#report(spaces)].join('\n'));
+    }, lookEveryMs);
+    try {
+      await wait(stop.signal);
+    } catch (error) {
+      throw stop.signal.aborted ? new DOMException(String(stop.signal.reason), 'TimeoutError') : error;
+    } finally {
+      clearInterval(timer);
+    }
+  }
+  #report(spaces: readonly Space[]): string[] {
+    const names = new Map([...this.#spaces].map(([{ runtime }, name]) => [runtime.replica.deviceId, name]));
+    const nameOf = (peer: InspectedPeer): string =>
+      (peer.deviceId && names.get(peer.deviceId)) ?? labelOf(peer);
+    const copies = spaces.map(space => ({ inspection: space.inspect(), clock: space.runtime.replica.clock }));
+    return [
+      ...(this.#groups.length > 0 ? [`The network is partitioned: ${JSON.stringify(this.#groups)}`] : []),
+      ...describeCopies(copies, nameOf),
+    ];
   }
 
   /** Closes all spaces, and deletes their disks. */
   async close(): Promise<void> {
-    await Promise.all(this.#spaces.splice(0).map(space => space.close()));
+    const spaces = [...this.#spaces.keys()];
+    this.#spaces.clear();
+    await Promise.all(spaces.map(space => space.close()));
     const folder = await this.#folder;
     if (folder !== undefined) await rm(folder, { recursive: true, force: true });
   }

@@ -1,9 +1,7 @@
 /**
  * The mesh of the app's tab. Beyond what every space has, it can connect before the space is open, records
- * its traffic for the network view, and offers that view's fault controls and statistics.
+ * its traffic for the network view, and offers that view's statistics.
  */
-import type { Condition } from '../../net/condition.ts';
-import type { Direction } from '../../net/conditioner.ts';
 import type { Traffic } from '../../net/framed-links.ts';
 import type { PastedDone, PastedText } from '../../net/pasted.ts';
 import type { Lane, LinkId, SendResult, TransportEvent } from '../../net/transport.ts';
@@ -58,15 +56,8 @@ export class LazyMesh extends RenewableMesh<Mesh> {
     this.tape.sent(linkId, frame.subarray(1));
   }
 
-  // ── Levers and readings ───────────────────────────────────────────────────────────────────────────────────
+  // ── Readings ──────────────────────────────────────────────────────────────────────────────────────────────
 
-  override setLink(linkId: LinkId, on: boolean): void {
-    super.setLink(linkId, on);
-    this.tape.switched(linkId, on);
-  }
-  setCondition(linkId: LinkId, settings: Partial<Condition>, direction: Direction | 'both' = 'both'): void {
-    this.inner?.conditioner.set(linkId, direction, settings);
-  }
   traffic(linkId: LinkId): Traffic | undefined {
     return this.inner?.traffic(linkId);
   }

@@ -5,8 +5,6 @@
 import type { ReplicaId } from '../../base/ids.ts';
 import { Listeners } from '../../base/listeners.ts';
 import type { TraceRing } from '../../base/trace.ts';
-import type { Condition } from '../../net/condition.ts';
-import type { Direction } from '../../net/conditioner.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type {
@@ -20,7 +18,7 @@ import type { LazyMesh } from './lazy-mesh.ts';
 
 type Levers = Pick<
   LazyMesh,
-  'subscribe' | 'setCondition' | 'setLink' | 'traffic' | 'routeOf' | 'servers' | 'iceServers' | 'tape'
+  'subscribe' | 'conditions' | 'traffic' | 'routeOf' | 'servers' | 'iceServers' | 'tape'
 >;
 type Known = Pick<
   Replica,
@@ -35,8 +33,6 @@ type Known = Pick<
   | 'tabIndex'
 >;
 
-export type LinkConditions = Readonly<Record<Direction, Pick<Condition, 'cut' | 'delayMs' | 'loss'>>>;
-
 export class NetworkLevers implements NetworkSession {
   readonly #session: { readonly replica: Known };
   readonly #mesh: Levers;
@@ -44,12 +40,11 @@ export class NetworkLevers implements NetworkSession {
   readonly #cut = new Set<ReplicaId>();
   /** While a lecture's room is partitioned: the only peers whose links pass traffic. */
   #company: ReadonlySet<ReplicaId> | undefined;
-  /** Each peer's last link. A link that is down can be switched too, and that dials it. */
+  /** Each peer's last link, under whose name the tape has its switches. */
   readonly #linkIds = new Map<ReplicaId, LinkId>();
   readonly #ends = new Map<LinkId, ReplicaId>();
   readonly #tickSubscribers = new Listeners();
   readonly #delays = new Map<ReplicaId, number>();
-  readonly #conditions = new Map<ReplicaId, LinkConditions>();
 
   /** Create it before the object that sends on the mesh starts to listen. */
   constructor(
@@ -60,6 +55,7 @@ export class NetworkLevers implements NetworkSession {
     this.#session = session;
     this.#mesh = mesh;
     this.#trace = trace;
+    mesh.conditions.switchesOf = peer => ({ cut: !this.#isOn(peer), delayMs: this.#delays.get(peer) ?? 0 });
     mesh.subscribe(event => {
       if (event.type === 'link-up' && event.replicaId !== undefined)
         this.#linkUp(event.linkId, event.replicaId);
@@ -70,9 +66,8 @@ export class NetworkLevers implements NetworkSession {
     if (on) this.#cut.delete(peer);
     else this.#cut.add(peer);
     const linkId = this.#linkIds.get(peer);
-    if (linkId === undefined) return;
-    this.#mesh.setLink(linkId, this.#isOn(peer));
-    this.#applyConditions(peer, linkId);
+    this.#mesh.conditions.changed();
+    if (linkId !== undefined) this.#mesh.tape.switched(linkId, this.#isOn(peer));
   }
 
   /** Returns the peers whose links it has switched. */
@@ -80,10 +75,11 @@ export class NetworkLevers implements NetworkSession {
     const linked = [...this.#linkIds];
     const before = linked.map(([peer]) => this.#isOn(peer));
     this.#company = company;
+    this.#mesh.conditions.changed();
     return linked.flatMap(([peer, linkId], at) => {
       const on = this.#isOn(peer);
       if (on === before[at]) return [];
-      this.#mesh.setLink(linkId, on);
+      this.#mesh.tape.switched(linkId, on);
       return [{ peer, on }];
     });
   }
@@ -101,41 +97,14 @@ export class NetworkLevers implements NetworkSession {
   setDelay(peer: ReplicaId, delayMs: number): void {
     if (delayMs === 0) this.#delays.delete(peer);
     else this.#delays.set(peer, delayMs);
-    const linkId = this.#linkIds.get(peer);
-    if (linkId !== undefined) this.#applyConditions(peer, linkId);
+    this.#mesh.conditions.changed();
   }
 
-  /** Faults of the network itself, as the playground makes them. Unlike a switch, they are not shown as ours. */
-  setConditions(peer: ReplicaId, conditions: LinkConditions): void {
-    const before = this.#conditions.get(peer);
-    this.#conditions.set(peer, conditions);
-    const linkId = this.#linkIds.get(peer);
-    if (linkId === undefined) return;
-    const isCut = (link: LinkConditions | undefined): boolean =>
-      link !== undefined && (link.in.cut || link.out.cut);
-    // This also dials a link that was given up.
-    if (isCut(before) && !isCut(conditions)) this.#mesh.setLink(linkId, this.#isOn(peer));
-    this.#applyConditions(peer, linkId);
-  }
-  /** The network's faults and our own controls add up. */
-  #applyConditions(peer: ReplicaId, linkId: LinkId): void {
-    for (const direction of ['in', 'out'] as const) {
-      const { cut = false, delayMs = 0, loss = 0 } = this.#conditions.get(peer)?.[direction] ?? {};
-      const sum = { cut: cut || !this.#isOn(peer), delayMs: delayMs + (this.#delays.get(peer) ?? 0), loss };
-      this.#mesh.setCondition(linkId, sum, direction);
-    }
-  }
-
-  /**
-   * Runs before anything is sent on the link: a hello on a link that is cut here would make it look up at the
-   * other end. The controls know the link from the handshake on. The replica knows it only once it has
-   * received from the peer, which never happens on a cut link.
-   */
+  /** The replica knows a link only once it has received from the peer, which never happens on a cut one. */
   #linkUp(linkId: LinkId, peer: ReplicaId): void {
     this.#linkIds.set(peer, linkId);
     this.#ends.set(linkId, peer);
-    if (!this.#isOn(peer)) this.#mesh.setLink(linkId, false);
-    this.#applyConditions(peer, linkId);
+    if (!this.#isOn(peer)) this.#mesh.tape.switched(linkId, false);
   }
 
   read(): NetworkReading {

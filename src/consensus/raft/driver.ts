@@ -113,6 +113,10 @@ export class Driver extends EngineDriver<LogChange, RaftEngine> {
     if (best !== nobody) raft.transferLeadership(best);
     return this.work();
   }
+  /** Election timeouts last this many times as long from now on, for members that are slow. Heartbeats keep their pace. */
+  setSlowness(factor: number): void {
+    this.engine.raft.setSlowness(factor);
+  }
   setPriority(priority: number | undefined): void {
     this.engine.raft.setPriority(priority);
   }

@@ -150,6 +150,11 @@ export class Raft {
     this.#state.priority = priority;
     this.#state.drawElectionTimeout();
   }
+  /** Stretches election timeouts, and a leader's checks of its quorum, by a factor of 1 or more. */
+  setSlowness(factor: number): void {
+    assert(factor >= 1, 'a shorter timeout could break a lease');
+    this.#state.slowness = factor;
+  }
   /** A committed configuration change is applied. Returns the configuration, for the snapshot. */
   applyChange(change: ConfigurationChange): Configuration {
     return applyChange(this.#state, change);

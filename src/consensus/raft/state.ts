@@ -45,6 +45,8 @@ export class RaftState {
 
   /** Ticks since the last sign of a leader, or since the last check of the quorum. */
   electionElapsed = 0;
+  /** It takes this many ticks to count one of those. */
+  slowness = 1;
   heartbeatElapsed = 0;
   randomizedElectionTicks = 0;
   /** Ticks since the start, for leases. */

@@ -144,7 +144,7 @@ function dispatch(raft: RaftState, message: Message): StepResult {
 /** One tick passes. */
 export function tick(raft: RaftState): void {
   raft.ticks++;
-  raft.electionElapsed++;
+  raft.electionElapsed += 1 / raft.slowness;
   const { electionTicks, heartbeatTicks, preVote } = raft.config;
   if (raft.role !== 'leader') {
     if (raft.priority === 0 || !raft.promotable || raft.electionElapsed < raft.randomizedElectionTicks)

@@ -1,7 +1,7 @@
 /** Reads and drives the app of one frame, through the session that its screens use. */
 import { Observer } from '../../app/network/observer.ts';
 import type { LocalSession } from '../../app/runtime/local-session.ts';
-import type { LinkConditions } from '../../app/runtime/network-levers.ts';
+import type { LinkConditions } from '../../space/runtime/peer-conditions.ts';
 import { isSwitchedOff } from '../../app/runtime/network-switch.ts';
 import { documentHref } from '../../app/session/route.ts';
 import { toHex } from '../../base/bytes.ts';
@@ -21,6 +21,7 @@ export class FramedApp implements RunningApp {
   readonly invitation: string;
   readonly spaceId: string;
   readonly #session: LocalSession;
+  readonly #faults = new Map<ReplicaId, LinkConditions>();
   readonly #observer: Observer;
   readonly #stopObserving: () => void;
   readonly #cutPower: () => void;
@@ -169,7 +170,10 @@ export class FramedApp implements RunningApp {
     location.reload();
   }
   setConditions(peer: ReplicaId, conditions: LinkConditions): void {
-    this.#session.network.setConditions(peer, conditions);
+    const { mesh } = this.#session.runtime.platform.network;
+    this.#faults.set(peer, conditions);
+    mesh.conditions.faultsOf = one => one && this.#faults.get(one);
+    mesh.conditions.changed();
   }
   /** The connections stay open and silent. To close them would tell the peers. */
   crash(): void {

@@ -1,5 +1,5 @@
 /** What is wrong with the network between the devices, which are named by their names. Plain data. */
-import type { LinkConditions } from '../../app/runtime/network-levers.ts';
+import type { LinkConditions } from '../../space/runtime/peer-conditions.ts';
 
 export const linkFaults = ['cut', 'slow', 'lossy'] as const;
 export type LinkFault = (typeof linkFaults)[number];

@@ -135,6 +135,9 @@ export class Members {
   phiOf(peer: ReplicaId): number | undefined {
     return this.#membership.phiOf(peer);
   }
+  slowness(peer: ReplicaId | undefined): number {
+    return this.#membership.slowness(peer);
+  }
   isSilent(peer: ReplicaId): boolean | undefined {
     return this.#membership.isSilent(peer);
   }

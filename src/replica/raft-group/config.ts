@@ -110,6 +110,8 @@ export interface RaftGroupHost {
   reached(): Iterable<ReachedPeer>;
   /** The peer has said goodbye, and no tab of its device is present. */
   hasLeft(peer: ReplicaId, device: DeviceId): boolean;
+  /** How much longer than usual a silence may last before it means a failure; at least 1 (AGREE44). */
+  slowness?(leader: ReplicaId | undefined): number;
   newToken(): Token;
   emit(effect: Effect): void;
   refuse(reason: string, from: ReplicaId | undefined): void;

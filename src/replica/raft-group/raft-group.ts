@@ -265,6 +265,8 @@ export class RaftGroup {
     this.#local.notifyIfChanged();
   }
   #advance(nowMs: number): void {
+    const leader = this.#context.knownMembers.find(this.#local.driver?.leaderId ?? 0);
+    this.#local.driver?.setSlowness(this.#host.slowness?.(leader?.replicaId) ?? 1);
     this.#local.driver?.setPriority(this.#local.priority);
     this.#local.carryOut(this.#local.driver?.pass(nowMs) ?? []);
     this.#epochs.pass(nowMs);

@@ -14,6 +14,7 @@ import { fileAddressOf } from './address.ts';
 import { FileFailure } from './failure.ts';
 import type { FileDriver } from './file-driver.ts';
 import { writeDeleted, type FileEntry } from './file-list.ts';
+import { counted, waiting } from '../waits.ts';
 
 /** Where a file's copies are, and the progress of its transfer. */
 export interface FileStatus {
@@ -180,7 +181,8 @@ export class SpaceFile {
     checkKnown('file.blob()', options, ['signal']);
     const driver = this.#driver;
     const running = await driver.start();
-    return running.transfers.read(driver, running, this, options);
+    const describe = () => `blob() waits for a device that has ${JSON.stringify(this.name)} to send it`;
+    return waiting(driver.host.driver, describe, running.transfers.read(driver, running, this, options));
   }
 
   /** Resolves once `copies` devices have promised to store the file; by default, once it is safe. */
@@ -188,12 +190,15 @@ export class SpaceFile {
     const signal = signalOf('file.kept()', options);
     if (copies !== undefined && !(Number.isInteger(copies) && copies >= 1))
       throw new RangeError(`kept() takes a whole number of copies from 1 on; got ${String(copies)}`);
-    await this.#driver.until(() => {
-      const { holders, needed } = this.status;
-      if (holders.length >= (copies ?? needed)) return true;
+    const lacking = (): number => (copies ?? this.status.needed) - this.status.holders.length;
+    const describe = () =>
+      `kept() waits for ${counted(lacking(), 'more device')} to store ${JSON.stringify(this.name)}`;
+    const keeping = this.#driver.until(() => {
+      if (lacking() <= 0) return true;
       if (this.isDeleted) throw new FileFailure('deleted');
       return undefined;
     }, signal);
+    await waiting(this.#driver.host.driver, describe, keeping);
   }
 
   /** Stops the transfer to this device. The file is not fetched again until `blob()` asks for it. */

@@ -22,6 +22,7 @@ import type { MailboxAdapter } from '../mailbox/ports.ts';
 import type * as Locks from '../web/space-access.ts';
 import type { TabLock, TabLocks } from './tab-locks.ts';
 import type { RenewableMesh } from './renewable-mesh.ts';
+import type { SpaceRuntime } from './space-runtime.ts';
 import type { HistoryEngine } from '../history/open.ts';
 
 export type AccessChunk = typeof Locks;
@@ -184,6 +185,8 @@ export interface Host {
   isVisible(): boolean;
   /** What the Raft group's leader weighs when it chooses voters. */
   traits(): Omit<RaftGroupConfig['traits'], 'isVisible' | 'isPersisted'>;
+  /** Called once, before the runtime goes online. */
+  opened?(runtime: SpaceRuntime): void;
   watch?(notify: (event: HostEvent) => void, signal: AbortSignal): void;
 }
 

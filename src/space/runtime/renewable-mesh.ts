@@ -3,18 +3,18 @@
  * the space first goes online, and again for each key. While there is none, nobody is linked. If its
  * code does not load, the servers count as unreachable until a retry succeeds.
  */
-import type { ReplicaId } from '../../base/ids.ts';
 import { Listeners } from '../../base/listeners.ts';
 import { Counters } from '../../base/trace.ts';
 import type { Lane, LinkId, SendResult, Transport, TransportEvent } from '../../net/transport.ts';
 import type { Mesh, Route } from '../../net/webrtc/mesh.ts';
 import { Jobs, type JobSystem } from './jobs.ts';
+import { PeerConditions } from './peer-conditions.ts';
 import { TransientFailure } from './failures.ts';
 
 /** The links in one room. */
 export type RoomMesh = Transport &
   Pick<Mesh, 'tick' | 'routeOf' | 'sendNote' | 'setOnline' | 'setLink' | 'refusals'> &
-  Partial<Pick<Mesh, 'isClear' | 'leftOnOutbox' | 'checkLinks' | 'setLocal' | 'askMailbox'>>;
+  Partial<Pick<Mesh, 'isClear' | 'leftOnOutbox' | 'checkLinks' | 'setLocal' | 'askMailbox' | 'conditioner'>>;
 
 interface Stay<Inner> {
   readonly create: () => Promise<Inner>;
@@ -26,8 +26,7 @@ interface Stay<Inner> {
 export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transport {
   protected inner: Inner | undefined;
   protected isOnline = false;
-  /** The link to such a peer is cut before any subscriber learns of it, and so before a greeting leaves on it. */
-  isCut = (_peer: ReplicaId): boolean => false;
+  readonly conditions = new PeerConditions();
   #isLocalOn = false;
   readonly #system: JobSystem;
   readonly #subscribers = new Listeners<[event: TransportEvent]>();
@@ -63,10 +62,10 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
     this.inner?.dial(session);
   }
   sendNote(to: LinkId, text: string): void {
-    this.inner?.sendNote(to, text);
+    if (!this.conditions.stops(to)) this.inner?.sendNote(to, text);
   }
   async askMailbox(server: string, request: Uint8Array): Promise<Uint8Array | undefined> {
-    return this.inner?.askMailbox?.(server, request);
+    return this.conditions.stops() ? undefined : this.inner?.askMailbox?.(server, request);
   }
   routeOf(linkId: LinkId): Route | undefined {
     return this.inner?.routeOf(linkId);
@@ -111,6 +110,7 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
     this.#stay?.jobs.cancel();
     this.#stay = this.inner = undefined;
     this.#present.clear();
+    this.conditions.forgetLinks();
   }
   close(): void {
     this.leave();
@@ -140,8 +140,9 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
       // Late events of an earlier room must not reach the replica of the next.
       if ((this.#stay ?? stay) !== stay) return;
       if (event.type === 'met') this.#present[event.isMet ? 'add' : 'delete'](event.session);
-      if (event.type === 'link-up' && event.replicaId !== undefined && this.isCut(event.replicaId))
-        this.setLink(event.linkId, false);
+      // Before any subscriber learns of the link, and so before a greeting leaves on it.
+      if (event.type === 'link-up' && event.replicaId !== undefined)
+        this.conditions.linkUp(inner, event.replicaId, event.linkId);
       this.notify(event);
     });
     inner.setLocal?.(this.#isLocalOn);

@@ -101,6 +101,7 @@ export class SpaceRuntime {
       const opened = await openStored({ platform, initial }, options);
       const runtime = new SpaceRuntime({ platform, initial }, options, opened);
       if (opened.isLong) await runtime.history();
+      platform.host.opened?.(runtime);
       return runtime;
     } catch (error) {
       await platform.disk.close(undefined);

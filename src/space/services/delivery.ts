@@ -7,6 +7,7 @@ import { DeliveryFailure } from '../runtime/failures.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { until, within } from '../until.ts';
 import type { MailboxService } from './mailbox.ts';
+import { counted, waiting } from '../waits.ts';
 
 /** How long closing keeps links up for edits that no other device has yet. */
 const lingerMs = 5000;
@@ -29,6 +30,7 @@ export async function whenDelivered(
   let target: { readonly own: ReadonlyVectorClock; readonly all: ReadonlyVectorClock } | undefined;
   /** Readers' states for the edits in this clock belong to the target (READER9). */
   let edited: ReadonlyVectorClock | undefined;
+  let stored = 0;
   const isDelivered = (): boolean => {
     const { replica } = runtime;
     // A fork renames logs, and an access list may shorten them.
@@ -44,9 +46,14 @@ export async function whenDelivered(
       .status()
       .devices.filter(({ deviceId }) => covers(replica.ackedBy(deviceId) ?? new Map(), own));
     // In a mailbox, edits are useless without those that they build on.
-    return own.size === 0 || holders.length + Number(mailbox?.holds(all) === true) >= copies;
+    stored = holders.length + Number(mailbox?.holds(all) === true);
+    return own.size === 0 || stored >= copies;
   };
-  await until(driver, () => locks.isRemoved || isDelivered() || runtime.mustReopen, signal);
+  await waiting(
+    driver,
+    () => `whenDelivered() waits for ${counted(copies - stored, 'more device')} to store the edits`,
+    until(driver, () => locks.isRemoved || isDelivered() || runtime.mustReopen, signal),
+  );
   if (locks.isRemoved) throw new DeliveryFailure('removed');
   if (isDelivered()) return;
   signal?.throwIfAborted();

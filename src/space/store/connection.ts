@@ -12,6 +12,7 @@ import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { RaftGroupService } from '../services/raft-group.ts';
 import { within } from '../until.ts';
 import { StoreFailure } from './failure.ts';
+import { lackedForDecision, waiting } from '../waits.ts';
 
 /** The options of a call that waits. */
 export interface WaitOptions {
@@ -96,7 +97,8 @@ export class StoreConnection implements Service {
     const forget = this.onEnd(abort, signal);
     const stopWaiting = this.#waiting.subscribe(abort);
     try {
-      const ended = await outcome;
+      const { driver } = this.runtime;
+      const ended = await waiting(driver, () => `the store waits for ${lackedForDecision(driver)}`, outcome);
       return !ended.ok && ended.reason === 'unavailable' && this.runtime.locks.isRemoved
         ? failed('removed')
         : ended;

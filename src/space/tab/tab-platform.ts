@@ -19,6 +19,8 @@ import { MemberStateStore } from '../../storage/indexeddb/member-state-store.ts'
 import { webLocks } from './web-locks.ts';
 import { Verifying } from './verifying.ts';
 import { nextTask, whenIdle } from './when-idle.ts';
+import { testHook } from './test-hook.ts';
+import { inspectionOf } from '../inspection.ts';
 
 /** The caller has read these already, since the app does that while its other code loads. */
 export interface TabStorage {
@@ -214,6 +216,8 @@ function hostOf(spaceId: SpaceId, isRestorable: boolean): Host {
       isInstalled: matchMedia('(display-mode: standalone)').matches,
       isMobile: matchMedia('(pointer: coarse) and (max-width: 899px)').matches,
     }),
+    opened: runtime =>
+      testHook()?.addRuntime(runtime, () => inspectionOf(runtime.driver, runtime.platform.network.mesh)),
     watch: (notify, signal) => {
       for (const type of ['online', 'offline'])
         addEventListener(type, () => notify('connectivity'), { signal });

@@ -51,6 +51,7 @@ import {
   type SlotValueKey,
   type SlotValues,
 } from '../../services/bookings/slot-values.ts';
+import { lackedForDecision } from '../../space/waits.ts';
 
 /** The options of a new slot. */
 export interface SlotOptions {
@@ -182,7 +183,13 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
     const { space, steps } = this.context;
     let outcome: BookingOutcome | undefined;
     try {
-      await space.until(() => (outcome = this.#outcome(id, sheetSlot)) !== undefined, signal, steps);
+      const describe = () => `book() waits for ${lackedForDecision(space.runtime.driver)}`;
+      await space.until(
+        describe,
+        () => (outcome = this.#outcome(id, sheetSlot)) !== undefined,
+        signal,
+        steps,
+      );
     } finally {
       if ((outcome?.status ?? 'cancelled') === 'cancelled' && !space.edits.isClosed) this.cancel(id);
     }

@@ -1,14 +1,14 @@
 /** A run as one HTML file, without scripts or other files. */
-import type { Operation, Run, Violation } from './history.ts';
-import { commandOf } from './options.ts';
-import { describeAction, describeFault, faultKinds, nameOf, type Fault } from './schedule.ts';
+import { nameOf } from '../peer.ts';
+import { describeFault, faultKinds, type PlannedFault } from './schedule.ts';
+import type { Check, Operation, Timeline, Violation } from './timeline.ts';
 
 const [width, left, laneHeight, chartHeight] = [1100, 80, 26, 70];
 const faultHues = [25, 0, 320, 280, 55, 200, 120, 175, 230];
 
 const escape = (text: string): string => text.replace(/[&<>"]/g, sign => `&#${String(sign.charCodeAt(0))};`);
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
-const colourOf = ({ kind }: Pick<Fault, 'kind'>): string =>
+const colourOf = ({ kind }: Pick<PlannedFault, 'kind'>): string =>
   `hsl(${String(faultHues[faultKinds.indexOf(kind)])} 65% 55%)`;
 
 function tag(name: string, attributes: Readonly<Record<string, string | number>>, inner = ''): string {
@@ -19,7 +19,7 @@ function tag(name: string, attributes: Readonly<Record<string, string | number>>
 }
 const title = (text: string): string => `<title>${escape(text)}</title>`;
 
-export function verdictOf({ plan, operations, faults, violations }: Run): string {
+export function verdictOf({ plan, operations, faults, violations }: Timeline): string {
   const size = `${String(plan.peers)} peers, ${String(operations.length)} operations, ${String(faults.length)} faults`;
   const count = violations.length;
   return count === 0
@@ -27,7 +27,18 @@ export function verdictOf({ plan, operations, faults, violations }: Run): string
     : `FAILED: ${size}, ${String(count)} ${count === 1 ? 'violation' : 'violations'}.`;
 }
 
-function timeline({ plan, faults, operations, leaders, distances }: Run): string {
+export const extentOf = ({ count, of }: Check): string => `${String(count)} ${of}`;
+
+/** How long it took, and whether the machine was to blame. */
+export function paceOf({ plan, playedMs, starved }: Timeline): string {
+  const starvedMs = starved.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
+  const took = `The schedule of ${String(plan.seconds)} s took ${seconds(playedMs)}.`;
+  return starved.length === 0
+    ? `${took} The machine kept up.`
+    : `${took} The machine was starved for ${seconds(starvedMs)}, in which most pages were slow to answer, so the times say little.`;
+}
+
+function timeline({ plan, faults, operations, leaders, distances, starved }: Timeline): string {
   const endMs = Math.max(plan.seconds * 1000, distances.at(-1)?.atMs ?? 0);
   const x = (atMs: number): number => left + ((width - left - 20) * atMs) / endMs;
   const y = (lane: number): number => 24 + lane * laneHeight;
@@ -41,6 +52,13 @@ function timeline({ plan, faults, operations, leaders, distances }: Run): string
   );
   const lanes = Array.from({ length: plan.peers + 1 }, (_, lane) =>
     label(lane < plan.peers ? nameOf(lane) : 'Server', y(lane) + 16),
+  );
+  const bands = starved.map(({ fromMs, toMs }) =>
+    tag(
+      'rect',
+      { class: 'starved', x: x(fromMs), y: 18, width: x(toMs) - x(fromMs), height: chartY - 18 },
+      title('The machine was starved'),
+    ),
   );
   const bars = faults.flatMap(fault =>
     (fault.kind === 'server' ? [plan.peers] : fault.peers).map(lane =>
@@ -65,7 +83,7 @@ function timeline({ plan, faults, operations, leaders, distances }: Run): string
       {
         cx: x(operation.invokedMs),
         cy: y(operation.peer) + 9,
-        r: operation.action.type === 'book' ? 3 : 1.6,
+        r: operation.isLarge === true ? 3 : 1.6,
       },
       title(describeOperation(operation)),
     ),
@@ -105,14 +123,12 @@ function timeline({ plan, faults, operations, leaders, distances }: Run): string
   return tag(
     'svg',
     { viewBox, role: 'img', 'aria-label': 'Faults, operations and leaders of each peer over time' },
-    [...ticks, ...lanes, ...bars, ...marks, ...terms, chart].join(''),
+    [...bands, ...ticks, ...lanes, ...bars, ...marks, ...terms, chart].join(''),
   );
 }
 
-function describeOperation({ peer, action, invokedMs, state, outcome }: Operation): string {
-  const end = outcome === undefined ? '' : `, ${outcome.type} at ${seconds(outcome.atMs)}`;
-  return `${seconds(invokedMs)}: ${nameOf(peer)} ${describeAction(action)} (${state}${end})`;
-}
+export const describeOperation = ({ peer, invokedMs, text }: Operation): string =>
+  `${seconds(invokedMs)}: ${nameOf(peer)} ${text}`;
 
 const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
   `<table><tr>${head.map(cell => `<th>${escape(cell)}</th>`).join('')}</tr>${rows.map(row => `<tr>${row.map(cell => `<td>${escape(cell)}</td>`).join('')}</tr>`).join('')}</table>`;
@@ -124,13 +140,14 @@ const styles = `
 :root { color-scheme: light dark; --ink: light-dark(#2d2420, #ece4d8); --line: light-dark(#e3ddd2, #3a322b); --blue: light-dark(#00679b, #6db8e8); }
 body { max-width: 1140px; margin: 24px auto; padding: 0 20px; font: 15px/1.5 system-ui, sans-serif; color: var(--ink); background: light-dark(#fbf9f4, #1b1612); }
 h1 { margin-bottom: 4px; font-size: 22px; } h2 { font-size: 17px; } .failed, h3 { color: light-dark(#b3261e, #ff8a80); }
-svg { width: 100%; fill: var(--ink); font-size: 12px; } .grid { stroke: var(--line); } .leader, .term { fill: var(--blue); } .term { font-weight: 700; }
+svg { width: 100%; fill: var(--ink); font-size: 12px; } .grid { stroke: var(--line); } .starved { fill: var(--line); opacity: 0.6; } .leader, .term { fill: var(--blue); } .term { font-weight: 700; }
 .distance { fill: var(--blue); fill-opacity: 0.25; stroke: var(--blue); } .key { display: inline-block; width: 12px; height: 12px; margin: 0 4px 0 12px; border-radius: 3px; }
 .tables { display: flex; flex-wrap: wrap; gap: 0 48px; } th, td { padding: 2px 16px 2px 0; text-align: start; border-bottom: 1px solid var(--line); } table { border-collapse: collapse; }
 pre { white-space: pre-wrap; overflow-wrap: anywhere; } img { max-width: 100%; border: 1px solid var(--line); } figure { margin: 16px 0; }`;
 
-export function reportOf(run: Run): string {
-  const { plan, violations, heals, leaders, screenshots } = run;
+/** `command` repeats the run. */
+export function reportOf(run: Timeline, command: string): string {
+  const { plan, violations, checks, heals, leaders, screenshots } = run;
   const keys = plan.faults.map(
     kind => `${tag('span', { class: 'key', style: `background: ${colourOf({ kind })}` })}${kind}`,
   );
@@ -150,13 +167,18 @@ export function reportOf(run: Run): string {
   );
   return `<!doctype html>
 <html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-<title>Peerloom swarm, seed ${String(plan.seed)}</title><style>${styles}</style>
+<title>Peerloom, seed ${String(plan.seed)}</title><style>${styles}</style>
 <h1 class="${violations.length > 0 ? 'failed' : ''}">${escape(verdictOf(run))}</h1>
-<p><code>${escape(commandOf(plan))}</code> repeats the schedule, not the timing.</p>
+<p><code>${escape(command)}</code> repeats the schedule, not the timing.</p>
+<p>${escape(paceOf(run))}</p>
 ${timeline(run)}
-<p>Dots are operations, and large ones bookings. A blue line is a leader, with its term. ${keys.join(' ')}</p>
+<p>Dots are operations${run.operations.some(({ isLarge }) => isLarge) ? ', and large ones bookings' : ''}. A blue line is a leader, with its term. ${keys.join(' ')}</p>
 ${violations.length === 0 ? '' : `<h2>Violations</h2>${violations.map(violationSection).join('')}${pictures.join('')}`}
-<div class="tables"><div><h2>Heals</h2>${table(['Ended at', 'Fault', 'Until all had caught up (± 0.5 s)'], healRows)}</div>
+<div class="tables"><div><h2>Checked</h2>${table(
+    ['Check', 'On'],
+    checks.map(check => [check.name, extentOf(check)]),
+  )}</div>
+<div><h2>Heals</h2>${table(['Ended at', 'Fault', 'Until all had caught up'], healRows)}</div>
 <div><h2>Leaders</h2>${table(['Term', 'Leader', 'Seen'], leaderRows)}</div></div>
 </html>
 `;

@@ -35,13 +35,13 @@ async function ofExport(library, name, kB) {
 }
 
 export default [
-  ofApp('first editable page', firstPage, 376),
-  ofApp('offline copy', offlineCopy, 2052),
-  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 296),
+  ofApp('first editable page', firstPage, 377),
+  ofApp('offline copy', offlineCopy, 2054),
+  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 297),
   ...catalogues.map(file => ofApp(file, [file], 48)),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),
-  await ofExport('space', 'openSpace', 221),
+  await ofExport('space', 'openSpace', 224),
   await ofExport('crdt', 'GCounter', 5),
   await ofExport('consensus', 'FencedResource', 5),
   await ofExport('replication', 'quorumPresets', 5),

@@ -177,7 +177,7 @@ const commonModules = [
   'src/app/documents/(?:values-controller|stored-title)',
   'src/workspace/model/folders',
   'src/(?:space/files/file-list|space/mailbox/entry|services/guest-links/limits)',
-  'src/(?:space/backup/whole-log|space/files/claims|replica/history/read-further|sync/packs/key)',
+  'src/(?:space/text-diff|space/backup/whole-log|space/files/claims|replica/history/read-further|sync/packs/key)',
 ];
 
 export default defineConfig({

@@ -52,7 +52,11 @@ for (let run = 0; run < wholeOption('runs', values.runs); run++)
     const space = await peerloom.open();
     const browser = await launchBrowser();
     try {
-      await open(browser, space);
+      const opening = await processorTimeDuring(browser, () => open(browser, space));
+      samples.add(
+        { subject, measure: 'CPU until ready', library, unit: 'ms' },
+        Math.sumPrecise(opening.values()),
+      );
       await wait(settleMs);
       const spentMs = [...(await processorTimeDuring(browser, () => wait(idleMs))).values()].reduce(
         (sum, ms) => sum + ms,

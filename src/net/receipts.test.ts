@@ -10,7 +10,7 @@ import {
   receiptEveryBytes,
   receiptEveryMs,
   Receipts,
-  relayedReceiptBytesMin,
+  receiptBytesMin,
 } from './receipts.ts';
 
 test('[NET113] a receipt says its total, and is no frame of a message', async () => {
@@ -57,27 +57,25 @@ test(
   },
 );
 
-test('[NET113] acknowledgements are rate-limited under light traffic, immediate after much data, and always sent eventually', () => {
+test('[NET113] receipts are rate-limited while data comes, and immediate after much of it', () => {
   const receipts = new Receipts();
   expect(receipts.due(0, true)).toBeUndefined();
-  receipts.came(10);
-  expect(receipts.due(0)).toBe(10);
-  receipts.came(10);
+  receipts.came(receiptBytesMin);
+  expect(receipts.due(0)).toBe(receiptBytesMin);
+  receipts.came(receiptBytesMin);
   expect(receipts.due(receiptEveryMs - 1)).toBeUndefined();
-  expect(receipts.due(receiptEveryMs)).toBe(20);
+  expect(receipts.due(receiptEveryMs)).toBe(2 * receiptBytesMin);
   receipts.came(receiptEveryBytes);
-  expect(receipts.due(receiptEveryMs)).toBe(20 + receiptEveryBytes);
-  receipts.came(1);
-  expect(receipts.due(receiptEveryMs)).toBeUndefined();
-  expect(receipts.due(receiptEveryMs, true)).toBe(21 + receiptEveryBytes);
-  expect(receipts.due(receiptEveryMs, true)).toBeUndefined();
+  expect(receipts.due(receiptEveryMs)).toBe(2 * receiptBytesMin + receiptEveryBytes);
 });
 
-test('on a relayed link, keystrokes share the acknowledgement of the next tick, and a bulk transfer does not wait for it', () => {
-  const receipts = new Receipts(relayedReceiptBytesMin);
-  receipts.came(300);
-  expect(receipts.due(100)).toBeUndefined();
-  expect(receipts.due(250, true)).toBe(300);
-  receipts.came(16_384);
-  expect(receipts.due(300)).toBe(16_684);
+test('[NET113] a few bytes are receipted only at rest, and no more often than allowed', () => {
+  const receipts = new Receipts(1000);
+  receipts.came(10);
+  expect(receipts.due(0)).toBeUndefined();
+  expect(receipts.due(0, true)).toBe(10);
+  receipts.came(10);
+  expect(receipts.due(999, true)).toBeUndefined();
+  expect(receipts.due(1000, true)).toBe(20);
+  expect(receipts.due(5000, true)).toBeUndefined();
 });

@@ -23,10 +23,10 @@ export const receiptEveryMs = 25;
 export const receiptEveryBytes = channelBufferedBytesMin;
 
 /**
- * A relay charges 256 bytes for a receipt, so one for each key would be a quarter of a class's traffic.
- * There, fewer bytes than this wait for the next tick.
+ * Fewer bytes than this are receipted only at rest. A receipt for each small message would be a third of all
+ * messages, and each costs both ends and a relay as much as the message did.
  */
-export const relayedReceiptBytesMin = 4096;
+export const receiptBytesMin = 4096;
 
 export function isReceipt(frame: Uint8Array): boolean {
   return frame[0] === receiptHeader;
@@ -50,11 +50,11 @@ export class Receipts {
   #totalBytes = 0;
   #reportedBytes = 0;
   #reportedMs = -Infinity;
-  readonly #bytesMin: number;
+  readonly #restingEveryMs: number;
 
-  /** Less than `bytesMin` is receipted only at rest. */
-  constructor(bytesMin = 1) {
-    this.#bytesMin = bytesMin;
+  /** At rest, a receipt goes at most every `restingEveryMs`. */
+  constructor(restingEveryMs = 0) {
+    this.#restingEveryMs = restingEveryMs;
   }
 
   /** `bytes` came. */
@@ -65,8 +65,10 @@ export class Receipts {
   /** The total, if it should be sent now. `resting`: nothing more may come, so anything unreported is due. */
   due(nowMs: number, resting = false): number | undefined {
     const untold = this.#totalBytes - this.#reportedBytes;
-    if (untold < (resting ? 1 : this.#bytesMin)) return undefined;
-    if (!resting && untold < receiptEveryBytes && nowMs - this.#reportedMs < receiptEveryMs) return undefined;
+    const sinceMs = nowMs - this.#reportedMs;
+    if (untold < receiptBytesMin && (untold === 0 || !resting || sinceMs < this.#restingEveryMs))
+      return undefined;
+    if (!resting && untold < receiptEveryBytes && sinceMs < receiptEveryMs) return undefined;
     this.#reportedBytes = this.#totalBytes;
     this.#reportedMs = nowMs;
     return this.#totalBytes;

@@ -50,7 +50,9 @@ export class TabNetwork {
     const firstRoom = new Promise<Room>(resolve => (this.#enterFirst = resolve));
     const { promise: space, resolve: opened } = Promise.withResolvers<OpenedSpace>();
     this.opened = opened;
-    this.commitWorker = new CommitWorkerClient(() => new Worker(scriptUrl(workerUrl), { type: 'module' }));
+    this.commitWorker = new CommitWorkerClient(
+      () => new Worker(scriptUrl(workerUrl), { type: 'module', name: 'app' }),
+    );
     const begun = new Promise<void>(resolve => (this.#begin = resolve));
     this.#loadMesh = async ({ topic, signaling }, room) => {
       if (!this.#isAhead) await begun;

@@ -27,6 +27,9 @@ const controlChannelId = 100;
 /** From the dialler, and to the dialler. */
 const outboxChannelIds = [101, 102] as const;
 
+/** A few bytes without a receipt hold nothing up. It is well below `overdueMs`. */
+const restingReceiptEveryMs = 1000;
+
 /** What we need from inside simple-peer: the connection, and its channel's buffer. */
 interface PeerInternals {
   readonly _pc: RTCPeerConnection;
@@ -67,7 +70,7 @@ export class PeerLink implements Carrier {
   readonly #control: RTCDataChannel;
   readonly #arriving: RTCDataChannel;
   readonly #events: PeerLinkEvents;
-  readonly #receipts = new Receipts();
+  readonly #receipts = new Receipts(restingReceiptEveryMs);
   #receipting = false;
   #open = false;
   #closed = false;

@@ -33,6 +33,11 @@ import type { History } from '../history/history.ts';
 const noticeEveryMs = 1000;
 /** The time between two messages of notices on a link. The first goes at once. */
 const gatherMs = 100;
+/**
+ * Another member's notice waits this long if only its disk has changed. All members come to rest together, so one
+ * message then has all of theirs, and the neighbour may have brought them first.
+ */
+const restGatherMs = 700;
 /** This many surely fit into one message. */
 const togetherMax = 256;
 /**
@@ -82,6 +87,8 @@ export class Notices {
   /** By neighbour: what we will send it. */
   readonly #waiting = new Map<ReplicaId, Map<ReplicaId, Notice>>();
   #passedMs = -Infinity;
+  /** When the most urgent of them is due. */
+  #waitsUntilMs = Infinity;
   #sequence = 0;
   #sentMs = -Infinity;
   #presenceDueMs = -Infinity;
@@ -102,7 +109,7 @@ export class Notices {
     return Math.max(this.#sentMs + noticeEveryMs, changedMs);
   }
   #passDueMs(): number {
-    return this.#waiting.size === 0 ? Infinity : this.#passedMs + gatherMs;
+    return Math.max(this.#waitsUntilMs, this.#passedMs + gatherMs);
   }
 
   presenceChanged(): void {
@@ -222,22 +229,27 @@ export class Notices {
 
   #spread(notice: Notice, from: ReplicaId | undefined): void {
     const { replicaId } = notice;
+    const before = this.#known.get(replicaId);
+    const isAtRest = from !== undefined && before !== undefined && equalBytes(before.update, notice.update);
+    const waitMs = isAtRest ? restGatherMs : 0;
     this.#known.delete(replicaId);
     this.#known.set(replicaId, notice);
     for (const oldest of this.#known.keys()) {
       if (this.#known.size <= noticesMax) break;
       this.#known.delete(oldest);
     }
-    for (const peer of this.#context.neighbours()) if (peer !== from) this.#forward(peer, notice);
+    for (const peer of this.#context.neighbours()) if (peer !== from) this.#forward(peer, notice, waitMs);
   }
 
-  #forward(peer: ReplicaId, notice: Notice): void {
+  #forward(peer: ReplicaId, notice: Notice, waitMs = 0): void {
     if (peer === notice.replicaId) return;
+    this.#waitsUntilMs = Math.min(this.#waitsUntilMs, this.#context.nowMs() + waitMs);
     const waiting = this.#waiting.get(peer) ?? new Map<ReplicaId, Notice>();
     this.#waiting.set(peer, waiting.set(notice.replicaId, notice));
   }
   #pass(nowMs: number): void {
     this.#passedMs = nowMs;
+    this.#waitsUntilMs = Infinity;
     const neighbours = new Set(this.#context.neighbours());
     for (const [peer, waiting] of this.#waiting) {
       const notices = neighbours.has(peer) ? [...waiting.values()] : [];

@@ -47,9 +47,9 @@ const post = (message: FromCommitWorker): void => {
 const beatEvery = (ms: number) => setInterval(() => post({ type: 'tick' }), ms);
 let beat = beatEvery(tickEveryMs);
 
-// A process's first number format reads the locale data, for some 40 ms. Here that does not delay a joiner's
-// page.
-new Intl.NumberFormat().format(0);
+// A process's first number format reads the locale data, for some 40 ms. Here that does not delay the app's
+// page. A library's page may never need it.
+if (self.name === 'app') new Intl.NumberFormat().format(0);
 
 async function commit(group: readonly [PendingCommit, ...PendingCommit[]]): Promise<CommitResult> {
   const store = await opening;

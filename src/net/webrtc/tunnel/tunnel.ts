@@ -7,7 +7,7 @@
  */
 import { assert } from '../../../base/assert.ts';
 import { frameBytesMax } from '../../../base/limits.ts';
-import { encodeReceipt, Receipts, relayedReceiptBytesMin } from '../../receipts.ts';
+import { encodeReceipt, Receipts } from '../../receipts.ts';
 import { SendQueue } from '../../send-queue.ts';
 import type { Lane } from '../../transport.ts';
 import type { Carrier, CarrierEvents } from '../carrier.ts';
@@ -67,7 +67,7 @@ export class Tunnel implements Carrier {
   readonly #events: CarrierEvents;
   readonly #exchange = KeyExchange.begin();
   readonly #queue: SendQueue;
-  readonly #receipts = new Receipts(relayedReceiptBytesMin);
+  readonly #receipts = new Receipts();
   #state: State;
   #agreed: Agreed | undefined;
   #upMs = Infinity;

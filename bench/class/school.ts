@@ -5,7 +5,7 @@
 import { FrameBuckets, frameBytesMin } from '../../signaling-server/limits/frame-buckets.ts';
 import type { ServerLimits } from '../../signaling-server/limits/limits.mjs';
 import { TokenBucket } from '../../src/base/token-buckets.ts';
-import { encodeReceipt, Receipts, relayedReceiptBytesMin } from '../../src/net/receipts.ts';
+import { encodeReceipt, Receipts } from '../../src/net/receipts.ts';
 import { encodeClientMessage } from '../../src/net/signaling.ts';
 import { encodeRecords, encodeTunnelMessage } from '../../src/net/webrtc/tunnel/messages.ts';
 import type { Scene } from '../../src/sim/sync/scene.ts';
@@ -42,7 +42,7 @@ export class RelayLoad {
       if (total !== undefined) send(node, encodeReceipt(total));
     };
     world.network.onTransmit = (from, to, lane, frames) => {
-      const end = ends.get(`${from} ${to}`) ?? { node: to, receipts: new Receipts(relayedReceiptBytesMin) };
+      const end = ends.get(`${from} ${to}`) ?? { node: to, receipts: new Receipts() };
       ends.set(`${from} ${to}`, end);
       for (const frame of frames) {
         send(from, frame);

@@ -32,6 +32,7 @@ export const CONTENTS = {
       'docs/library-access.md',
       ['docs/workspace.md', 'The app’s documents'],
       ['docs/yjs.md', 'Yjs'],
+      ['docs/playwright.md', 'Tests with Playwright'],
     ],
     'Building blocks': [
       ['src/crdt/README.md', 'CRDTs'],

@@ -11,6 +11,7 @@ import { expect, test } from '../support/test.ts';
 
 const PACKAGES = [
   '@codemirror',
+  '@playwright/test',
   '@types/react',
   '@types/react-dom',
   'classic-level',
@@ -31,6 +32,8 @@ function examplesIn(folder: string) {
         name: `${file.replace(/\W/g, '-')}-${String(at)}`,
         code,
         output: [...code.matchAll(/console\.log\(.*\); \/\/ (.*)/g)].map(([, line]) => line),
+        // Playwright would have to run it, on somebody's app. react.spec.ts runs such tests.
+        isTest: code.includes('peerloom/playwright'),
         // Only a browser opens a space without a folder.
         needsBrowser: /openSpace\((?:{ name: '\w+' })?\)/.test(code),
       }));
@@ -59,7 +62,7 @@ test('every entry point has an example, and all compile @rest', async () => {
       .filter(path => path !== './package.json')
       .filter(entry => !code.includes(`'peerloom${entry.slice(1)}'`)),
   ).toEqual([]);
-  expect(examples.filter(({ output }) => output.length === 0)).toEqual([]);
+  expect(examples.filter(({ output, isTest }) => output.length === 0 && !isTest)).toEqual([]);
   for (const inBrowser of [true, false]) {
     const files = examples.filter(one => one.needsBrowser === inBrowser).map(({ name }) => `${name}.ts`);
     const compilerOptions = { strict: true, noEmit: true, module: inBrowser ? 'preserve' : 'nodenext' };
@@ -69,7 +72,7 @@ test('every entry point has an example, and all compile @rest', async () => {
 });
 
 test('the examples for Node print what they say, and end @rest', async () => {
-  for (const { name, code, output } of examples.filter(one => !one.needsBrowser)) {
+  for (const { name, code, output } of examples.filter(one => !one.needsBrowser && !one.isTest)) {
     write(`${name}.js`, (await transformWithOxc(code, `${name}.ts`)).code);
     const options = { cwd: project.root, env: { ...process.env, FORCE_COLOR: '0' } };
     const { stdout } = await promisify(execFile)(process.execPath, [`${name}.js`], options);

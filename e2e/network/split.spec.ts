@@ -1,4 +1,4 @@
-/** Five peers, split 2 | 3 by the link switches, each with 200 random edits meanwhile. */
+/** Five peers, split 2 | 3, each with 200 random edits meanwhile. */
 import { SeededRandom } from '../../src/base/random.ts';
 import { expect, test } from '../support/test.ts';
 import { allEqual, Writer } from '../support/writer.ts';
@@ -41,20 +41,18 @@ async function editAtRandom(
 test(
   'five peers that type 200 random edits each during a 2 | 3 split end equal, every token present',
   { tag: '@slow', lock: '-exclusive-' },
-  async ({ browser, server }) => {
+  async ({ peers, server }) => {
     test.setTimeout(600_000);
-    const ana = await Writer.open(await browser.newContext(small), server.url, 'Ana');
+    const open = async (url: string, name: string) =>
+      Writer.on((await peers.open(1, url, { context: small }))[0], name);
+    const ana = await open(server.url, 'Ana');
     await ana.type('start ');
     const link = await ana.shareLink();
-    const others = await Promise.all(
-      names.slice(1).map(async name => Writer.open(await browser.newContext(small), link, name)),
-    );
+    const others = await Promise.all(names.slice(1).map(name => open(link, name)));
     const writers = [ana, ...others];
     await Promise.all(writers.map(writer => writer.connectedTo(4)));
 
-    const switchLinks = (on: boolean) =>
-      Promise.all(writers.slice(0, 2).map(writer => writer.switchLinks(names.slice(2), on)));
-    await switchLinks(false);
+    await peers.partition(writers.slice(0, 2).map(({ page }) => page));
     const tokens: string[] = [];
     await Promise.all(
       writers.map((writer, i) => editAtRandom(writer, new SeededRandom(2026 + i), 'abcde'.charAt(i), tokens)),
@@ -68,7 +66,7 @@ test(
     expect(minority).not.toMatch(/[cde]\d/);
     expect(majority).not.toMatch(/[ab]\d/);
 
-    await switchLinks(true);
+    await peers.heal();
     expect(tokens.length).toBe(names.length * editsEach);
     const text = await allEqual(writers, all => {
       const words = new Set(all.split(/\s+/));

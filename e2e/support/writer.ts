@@ -64,6 +64,14 @@ export class Writer {
     return writer;
   }
 
+  /** For a page that the fixture `peers` has opened. */
+  static async on(page: Page, name: string): Promise<Writer> {
+    const writer = new Writer(page);
+    await writer.ready();
+    await writer.rename(name);
+    return writer;
+  }
+
   get editor() {
     return this.page.getByRole('textbox', { name: 'Page' });
   }

@@ -44,7 +44,7 @@ async function openPeer(testbed: Testbed, url: string): Promise<Page> {
     serviceWorkers: 'block',
     reducedMotion: 'reduce',
   });
-  peer.page.context().setDefaultTimeout(stuckAfterMs);
+  peer.page.context().setDefaultTimeout(5 * stuckAfterMs);
   await peer.load(url);
   await peer.page.waitForFunction(() => globalThis.peerloom !== undefined, undefined, { polling: 100 });
   await peer.page.evaluate(name => {

@@ -90,6 +90,8 @@ export const FEATURES = [
 ['the Lab', 'lab', 'src/lab/page/lab-page.test.ts'],
   ['the CodeMirror binding', 'peerloom/codemirror', 'src/space/tab/collab.test.ts'],
   ['the library in a page, with React hooks', 'peerloom/space peerloom/react', 'e2e/library/react.spec.ts › two browsers share, undo and claim in a production'],
+  ['many peers in Playwright', 'playwright peerloom/playwright', 'e2e/library/fixture.spec.ts › a partition holds'],
+  ['why a space is not in sync', 'peerloom/space peerloom/testing', 'src/space/inspection.test.ts'],
   ['the Lit controller', 'peerloom/lit peerloom/testing', 'src/space/values.test.ts a Lit controller'],
   ['a program’s maps, and its mistakes', 'peerloom/space', 'src/space/values/space-map.test.ts'],
   ['patched snapshots', 'peerloom/space peerloom/workspace', 'src/space/values/snapshot.test.ts'],

@@ -83,8 +83,13 @@ export const tombstoneMs = 24 * 3_600_000;
 
 /** How many heartbeats judge a neighbour's slowness. */
 export const latenessWindow = 30;
-/** A heartbeat this late is no sign of slowness: an idle tab ticks twice a second. */
-export const punctualMs = 500;
+/** A heartbeat that is one tick late is no sign of slowness. */
+export const punctualMs = 250;
+/**
+ * Slowness grows by one for each of these beyond that. It is steep, since heartbeats show only a part of each stall,
+ * and the next stall may be longer.
+ */
+export const slownessStepMs = 150;
 /** Beyond this, a link would be given up before an election. */
 export const slownessMax = 8;
 

@@ -3,7 +3,7 @@
  * late one are both a long interval. But a lossy line is no reason to wait longer for a leader, and a page that
  * keeps stalling is. The sequence numbers tell the two apart.
  */
-import { heartbeatEveryMs, latenessWindow, punctualMs, slownessMax } from './config.ts';
+import { heartbeatEveryMs, latenessWindow, punctualMs, slownessMax, slownessStepMs } from './config.ts';
 
 export class Lateness {
   /** The factor for timeouts, from 1 to `slownessMax`. */
@@ -19,8 +19,7 @@ export class Lateness {
     const delayMs = nowMs - last.atMs - (sequence - last.sequence) * heartbeatEveryMs;
     if (this.#delaysMs.push(delayMs) > latenessWindow) this.#delaysMs.shift();
     // One long delay is a stall, such as a page's loading. The second longest says what keeps happening.
-    const [, usualMs = 0] = this.#delaysMs.filter(ms => ms > punctualMs).sort((a, b) => b - a);
-    // It allows for stalls that are several times as long as those seen so far.
-    this.slowness = Math.min(slownessMax, Math.max(1, (2 * usualMs) / punctualMs));
+    const [, usualMs = punctualMs] = this.#delaysMs.filter(ms => ms > punctualMs).sort((a, b) => b - a);
+    this.slowness = Math.min(slownessMax, 1 + (usualMs - punctualMs) / slownessStepMs);
   }
 }

@@ -70,7 +70,10 @@ export function inspectionOf(
     unstored: keeping.type === 'kept' ? 0 : keeping.changes,
     links: peers.map(({ replicaId, state }) => {
       const linkId = replica.linkOf(replicaId);
-      const route = linkId === undefined || state === 'gone' ? undefined : mesh.routeOf(linkId);
+      const route =
+        linkId !== undefined && (state === 'connected' || state === 'silent')
+          ? mesh.routeOf(linkId)
+          : undefined;
       return { peer: peerOf(replicaId), state, route };
     }),
     lacks: clocks.flatMap(([who, clock]) =>

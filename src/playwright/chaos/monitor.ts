@@ -35,6 +35,9 @@ export class Monitor {
   copiesOf(peer: Peer): readonly Copy[] {
     return this.#copies.get(peer) ?? [];
   }
+  get starvedMs(): number {
+    return this.starved.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
+  }
   get latestLeader(): Leadership | undefined {
     return this.leaders.toSorted((a, b) => b.term - a.term)[0];
   }
@@ -47,9 +50,11 @@ export class Monitor {
       while (!stop.aborted) await Promise.all([work(), sleep(everyMs)]);
     };
     // Asked all at once, they would keep each other from answering.
-    for (const peer of this.#peers)
-      void repeat(() => this.read(peer), (everyMs * peer.index) / this.#peers.length);
-    await repeat(() => this.#noteProgress(), 0);
+    const reading = this.#peers.map(peer =>
+      repeat(() => this.read(peer), (everyMs * peer.index) / this.#peers.length),
+    );
+    // A page that hangs never answers.
+    await Promise.race([Promise.all(reading), repeat(() => this.#noteProgress(), 0)]);
   }
 
   async read(peer: Peer): Promise<void> {

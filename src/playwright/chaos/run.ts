@@ -75,22 +75,34 @@ export class ChaosRun {
   /** Resolves when all copies are equal, or a peer is stuck. */
   async play(steps: readonly Step[]): Promise<void> {
     const stop = new AbortController();
-    const watching = this.monitor.watch(stop.signal);
+    await Promise.all([this.monitor.watch(stop.signal), this.#play(steps).finally(() => stop.abort())]);
+  }
+  async #play(steps: readonly Step[]): Promise<void> {
     const faults = faultsOf(this.#plan);
     const isOfProcess = ({ kind }: PlannedFault): boolean => processKinds.some(one => one === kind);
-    try {
-      await Promise.all([
-        ...steps.map(step => sleep(step.atMs).then(() => this.#act(step))),
-        this.#inflict(faults.filter(isOfProcess)),
-        this.#inflict(faults.filter(fault => !isOfProcess(fault))),
-        sleep(this.#plan.seconds * 1000),
-      ]);
-      this.#playedMs = this.nowMs();
-      await this.#settle();
-    } finally {
-      stop.abort();
-      await watching;
-    }
+    await Promise.all([
+      ...steps.map(step => sleep(step.atMs).then(() => this.#act(step))),
+      this.#inflict(faults.filter(isOfProcess)),
+      this.#inflict(faults.filter(fault => !isOfProcess(fault))),
+      sleep(this.#plan.seconds * 1000),
+    ]);
+    this.#playedMs = this.nowMs();
+    await this.#settle();
+  }
+
+  /** Whether `holds` becomes true within `stuckAfterMs`. Time in which the machine is starved counts a fifth. */
+  async #holdsInTime(holds: () => boolean): Promise<boolean> {
+    const countedMs = (): number => this.nowMs() - 0.8 * this.monitor.starvedMs;
+    const untilMs = countedMs() + stuckAfterMs;
+    while (!holds() && countedMs() < untilMs) await sleep(100);
+    return holds();
+  }
+  /** By default, Playwright's actions wait for as long as the test may take. */
+  async #inTime(work: Promise<unknown>): Promise<void> {
+    let hasEnded = false;
+    const ending = work.finally(() => (hasEnded = true));
+    await Promise.race([ending, this.#holdsInTime(() => hasEnded)]);
+    if (!hasEnded) throw new Error(`it has not ended within ${String(stuckAfterMs / 1000)} s`);
   }
 
   #act({ peer: index, text, run }: Step): Promise<void> | undefined {
@@ -101,7 +113,7 @@ export class ChaosRun {
         if (this.stuck.has(peer)) return;
         const operation = { peer: index, invokedMs: this.nowMs(), text };
         this.operations.push(operation);
-        await withinPatience(run(peer)).catch((error: unknown) => {
+        await this.#inTime(run(peer)).catch((error: unknown) => {
           this.noteStuck(peer, `${text}: ${errorMessage(error)}`, 'every action succeeds');
         });
       })
@@ -138,9 +150,8 @@ export class ChaosRun {
     this.say('all faults have ended: waiting for one copy');
     // A reading from before the last action would show copies that are equal without it.
     const readAll = () => Promise.all(peers.map(peer => peer.flush().then(() => this.monitor.read(peer))));
-    await withinPatience(readAll());
-    if (await holdsWithin(stuckAfterMs, () => peers.every(peer => this.#obstacleOf(peer) === undefined)))
-      return;
+    await this.#inTime(readAll());
+    if (await this.#holdsInTime(() => peers.every(peer => this.#obstacleOf(peer) === undefined))) return;
     const obstacles = peers.map(peer => [peer, this.#obstacleOf(peer)] as const);
     for (const [peer, text] of obstacles) if (text !== undefined) this.noteStuck(peer, text, 'equal copies');
     this.violations.push({
@@ -231,13 +242,4 @@ export class ChaosRun {
     }
     return screenshots;
   }
-}
-
-/** By default, Playwright's actions wait for as long as the test may take. */
-async function withinPatience(work: Promise<unknown>): Promise<void> {
-  const stop = new AbortController();
-  const late = sleep(stuckAfterMs, undefined, { signal: stop.signal }).then(() => {
-    throw new Error(`it has not ended within ${String(stuckAfterMs / 1000)} s`);
-  });
-  await Promise.race([work, late]).finally(() => stop.abort());
 }

@@ -12,6 +12,7 @@ import { expect, test } from '../support/test.ts';
 const PACKAGES = [
   '@codemirror',
   '@playwright/test',
+  '@types/node',
   '@types/react',
   '@types/react-dom',
   'classic-level',
@@ -63,9 +64,11 @@ test('every entry point has an example, and all compile @rest', async () => {
       .filter(entry => !code.includes(`'peerloom${entry.slice(1)}'`)),
   ).toEqual([]);
   expect(examples.filter(({ output, isTest }) => output.length === 0 && !isTest)).toEqual([]);
-  for (const inBrowser of [true, false]) {
-    const files = examples.filter(one => one.needsBrowser === inBrowser).map(({ name }) => `${name}.ts`);
-    const compilerOptions = { strict: true, noEmit: true, module: inBrowser ? 'preserve' : 'nodenext' };
+  for (const group of Map.groupBy(examples, one => String([one.needsBrowser, one.isTest])).values()) {
+    const files = group.map(({ name }) => `${name}.ts`);
+    const module = group[0]?.needsBrowser ? 'preserve' : 'nodenext';
+    // Playwright's own types need those of Node.
+    const compilerOptions = { strict: true, noEmit: true, module, types: group[0]?.isTest ? ['node'] : [] };
     write('tsconfig.json', JSON.stringify({ files, compilerOptions }));
     expect(await project.typeErrors()).toBe('');
   }

@@ -15,7 +15,6 @@ const compilerOptions = {
   module: 'ESNext',
   moduleResolution: 'Bundler',
   jsx: 'react-jsx',
-  types: [],
   noEmit: true,
 };
 
@@ -51,7 +50,11 @@ export async function packedProject(
   mkdirSync(root);
   if (example !== undefined) cpSync(join(ROOT, 'examples', example), root, { recursive: true });
   writeFileSync(join(root, 'package.json'), '{ "type": "module" }');
-  writeFileSync(join(root, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
+  const types = packages.includes('@types/node') ? ['node'] : [];
+  writeFileSync(
+    join(root, 'tsconfig.json'),
+    JSON.stringify({ compilerOptions: { ...compilerOptions, types } }),
+  );
   npm(`install --offline --omit=optional ../packed/${tarball}`, root);
   for (const name of packages) {
     const link = join(root, 'node_modules', name);

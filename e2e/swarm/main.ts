@@ -27,7 +27,7 @@ async function makeRun(options: Options): Promise<Timeline> {
   const { isHeaded } = options;
   const browser = await chromium.launch({
     headless: !isHeaded,
-    ...((!isHeaded && shellLaunch()) || wholeLaunch()),
+    ...((isHeaded ? undefined : shellLaunch()) ?? wholeLaunch()),
   });
   try {
     // The links alone must repair everything.

@@ -169,11 +169,20 @@ export class Peer {
     return (await this.unlessAway(() => this.#ask(both))) ?? [];
   }
   async flush(): Promise<void> {
-    await this.unlessAway(() => this.#ask(hook => [hook.flush()]));
+    await this.unlessAway(() =>
+      this.#ask(hook => {
+        hook.flush();
+        return [];
+      }),
+    );
   }
   /** A page that is loading may have asked already. One that is frozen is told when it goes on. */
   async setFaults(faults: PageFaults): Promise<void> {
-    const tell = () => this.#ask((hook, given) => [hook.setFaults(given)], faults);
+    const tell = () =>
+      this.#ask((hook, given) => {
+        hook.setFaults(given);
+        return [];
+      }, faults);
     await (this.away === 'loading' ? tell() : this.unlessAway(tell));
   }
 

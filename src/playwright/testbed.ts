@@ -156,7 +156,9 @@ export class Testbed {
     peers: readonly Peer[],
     obstacleOf: (copy: Copy, all: readonly Copy[]) => string | undefined,
   ): Promise<Copy[]> {
-    for (let [last, sinceMs] = ['', performance.now()]; ; await sleep(Math.max(50, 10 * peers.length))) {
+    let [last, sinceMs] = ['', performance.now()];
+    for (let pauseMs = 0; ; pauseMs = Math.max(50, 10 * peers.length)) {
+      await sleep(pauseMs);
       if (this.#isClosed) throw new Error(`${call} was still waiting when the test ended: ${last}`);
       const copies = await this.copiesOf(peers);
       const obstacles = [

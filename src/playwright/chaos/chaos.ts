@@ -48,6 +48,7 @@ function planOf({ peers, isChromium }: Testbed, options: ChaosOptions): Plan {
   return { peers: peers.length, seconds, seed, faults };
 }
 
+/** @internal */
 export async function runChaos(testbed: Testbed, options: ChaosOptions, info: TestInfo): Promise<void> {
   const plan = planOf(testbed, options);
   const { act, read } = options;

@@ -18,7 +18,7 @@ export interface Step {
   readonly peer: number;
   /** As in `Operation`. */
   readonly text: string;
-  run(peer: Peer): Promise<unknown>;
+  readonly run: (peer: Peer) => Promise<unknown>;
 }
 
 export interface RunOptions {
@@ -101,8 +101,8 @@ export class ChaosRun {
   async #inTime(work: Promise<unknown>): Promise<void> {
     let hasEnded = false;
     const ending = work.finally(() => (hasEnded = true));
-    await Promise.race([ending, this.#holdsInTime(() => hasEnded)]);
-    if (!hasEnded) throw new Error(`it has not ended within ${String(stuckAfterMs / 1000)} s`);
+    const isInTime = await Promise.race([ending.then(() => true), this.#holdsInTime(() => hasEnded)]);
+    if (!isInTime) throw new Error(`it has not ended within ${String(stuckAfterMs / 1000)} s`);
   }
 
   #act({ peer: index, text, run }: Step): Promise<void> | undefined {

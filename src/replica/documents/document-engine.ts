@@ -42,6 +42,7 @@ export interface DocumentEngine {
   ): ReturnType<Document['apply']> & { readonly translated?: DocumentBatch };
   /** Its state, for a snapshot; equal documents have equal bytes. */
   save(document: Document): Uint8Array;
+  /** @internal */
   readonly saveInSteps: typeof encodeDocumentInSteps;
   load(bytes: Uint8Array, context: Context): Decoded<Document>;
   /** As `openDocument`. */

@@ -11,6 +11,7 @@ import { buildApp } from '../bundle.ts';
 import { confineTo } from '../processor.ts';
 import {
   conclude,
+  limitOf,
   quantile,
   ROOT,
   rowOf,
@@ -27,6 +28,7 @@ import { Peerloom } from '../typing/peerloom.ts';
 import { serveBare } from './bare.ts';
 import { moveCards } from './board.ts';
 import { Others } from './others.ts';
+import { Records } from './records.ts';
 import { firstVisit, Profile } from './profile.ts';
 
 const conformance = process.env.PEERLOOM_CONFORMANCE ?? join(ROOT, '..', 'shared', 'conformance');
@@ -39,10 +41,11 @@ const { values } = parseArgs({
     peers: { type: 'string', default: '5' },
     'per-batch': { type: 'string', default: '1' },
     cards: { type: 'string', default: '1000' },
+    rows: { type: 'string', default: '1000,10000' },
     cpus: { type: 'string' },
     throttle: { type: 'string', default: '1' },
     beside: { type: 'string' },
-    only: { type: 'string', default: 'visit,key,page,table,lines,board' },
+    only: { type: 'string', default: 'visit,key,page,table,lines,board,records' },
   },
 });
 const runs = wholeOption('runs', values.runs);
@@ -116,6 +119,47 @@ async function comparePages(ours: Profile, bare: Profile, earlier: Profile | und
   } finally {
     others.leave();
   }
+}
+
+/** Tables of each size of `--rows`. An edit in the largest is compared with one among 100 rows. */
+async function measureRecords(fill: (rowCount: number) => Promise<Records>): Promise<void> {
+  const sizes = values.rows.split(',').map(size => wholeOption('rows', size));
+  for (const size of sizes) {
+    const [records, subject] = [await fill(size), `table of ${size} rows`];
+    const openingMs = size <= 1000 ? 1000 : 3000;
+    for (const [measure, limit, run] of [
+      ['open', openingMs, () => records.open()],
+      ['reload', undefined, () => records.reload()],
+      ['sort by text', 200, () => records.sort('Title')],
+      ['sort by date', 200, () => records.sort('date 1')],
+      ['sort by number', 200, () => records.sort('number 0')],
+      ['filter', 200, () => records.filter()],
+    ] as const) {
+      const figures: number[] = [];
+      while (figures.length < runs) figures.push(await run());
+      say(`${subject}, ${measure}: ${figures.map(ms => ms.toFixed()).join(', ')} ms`);
+      const row = rowOf({ subject, measure, library: 'peerloom', unit: 'ms' }, figures, undefined);
+      const target = limit === undefined ? undefined : limitOf(row, limit);
+      rows.push(row);
+      if (target !== undefined) targets.push(target);
+    }
+    if (size === sizes.at(-1)) await compareEdits(subject, records, await fill(100));
+    await records.close();
+  }
+}
+
+async function compareEdits(subject: string, large: Records, small: Records): Promise<void> {
+  await small.sort('number 0');
+  await compare(subject, 'own edit', 1.25, [() => large.edit(), () => small.edit()], '100 rows');
+  const [ofLarge, ofSmall] = await Promise.all([large.join(), small.join()]);
+  await compare(
+    subject,
+    'another’s edit',
+    1.25,
+    [() => large.edit(ofLarge), () => small.edit(ofSmall)],
+    '100 rows',
+  );
+  await Promise.all([small.close(), ofLarge.context().close(), ofSmall.context().close()]);
 }
 
 async function compareKeys(ours: Profile, bare: Profile): Promise<void> {
@@ -201,6 +245,8 @@ try {
       () => p95(moveCards(browser, url, cards, movingSeconds)),
       () => p95(bare.frames(60 * movingSeconds)),
     ]);
+  if (wanted.includes('records'))
+    await measureRecords(size => Records.fill(browser, url, size, throttleRate));
   if (wanted.includes('key')) await compareKeys(await Profile.open(browser, url), bare);
   if (wanted.includes('table'))
     await compareTable(await Profile.open(browser, url), await Profile.open(browser, url));

@@ -138,6 +138,10 @@ const board = subject({
     'BoardHandle.renameColumn': 'edit',
     'BoardHandle.moveColumn': 'edit',
     'BoardHandle.addColumn with BoardHandle.deleteColumn': 'edit',
+    'BoardHandle.updateCard with a value': 'edit',
+    'BoardHandle.updateField': 'edit',
+    'BoardHandle.moveField': 'edit',
+    'BoardHandle.addField with BoardHandle.deleteField': 'edit',
     'DocumentHandle.toJSON of a board': 'whole',
     'BoardHandle.toMarkdown': 'whole',
     'BoardHandle.toCSV': 'whole',
@@ -147,6 +151,10 @@ const board = subject({
     const add = (i: number) => ids.push([handle.addCard('To do', cardOf(i)), `Card ${i}`]);
     const remove = (i: number) => handle.deleteCard(ids.take(i)[0]);
     const done = handle.toJSON().columns[2]?.id ?? '';
+    const fieldOf = (name: string) =>
+      handle.toJSON().fields.find(one => one.name.startsWith(name))?.id ??
+      handle.addField(name, { type: 'number' });
+    const [count, weight] = [fieldOf('Count'), fieldOf('Weight')];
     return {
       ...inHandle(handle),
       add,
@@ -164,6 +172,12 @@ const board = subject({
         'BoardHandle.moveColumn': i => handle.moveColumn('To do', i % 3),
         'BoardHandle.addColumn with BoardHandle.deleteColumn': i =>
           handle.deleteColumn(handle.addColumn(`Column ${i}`)),
+        'BoardHandle.updateCard with a value': i =>
+          handle.updateCard(ids.at(i)[0], { values: { [count]: i } }),
+        'BoardHandle.updateField': i => handle.updateField(weight, { name: `Weight ${i}` }),
+        'BoardHandle.moveField': i => handle.moveField(weight, i % 2),
+        'BoardHandle.addField with BoardHandle.deleteField': i =>
+          handle.deleteField(handle.addField(`Field ${i}`)),
         'DocumentHandle.toJSON of a board': () => handle.toJSON(),
         'BoardHandle.toMarkdown': () => handle.toMarkdown(),
         'BoardHandle.toCSV': () => handle.toCSV(),

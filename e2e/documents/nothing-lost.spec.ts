@@ -5,7 +5,8 @@
  */
 import type { Locator, Page } from '@playwright/test';
 import { commitSeed } from '../../scripts/commit.mjs';
-import { documentKinds, kinds } from '../../src/app/documents/by-kind.ts';
+import { kindStrings as kinds } from '../../src/app/documents/kind-strings.ts';
+import { knownKinds } from '../../src/base/document-kinds.ts';
 import { SeededRandom } from '../../src/base/random.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
@@ -142,7 +143,7 @@ async function readable(page: Page): Promise<string> {
   return text;
 }
 
-for (const kind of documentKinds)
+for (const kind of knownKinds)
   test(`no word typed into a ${kind} document is lost @slow`, async ({ browser, server }) => {
     test.info().annotations.push({ type: 'seed', description: `PEERLOOM_SEED=${seed}` });
     const open = async (url: string, name: string): Promise<Writer> => {

@@ -18,6 +18,7 @@ const components: Record<keyof typeof journeys, string> = {
   writing:
     'comments contents export files files-item history mentions page palette panel past pill rail reading search shortcuts space tools topbar welcome',
   planning: 'board card card-history dates guest-bar menu month news poll question',
+  records: 'field grid records row-form row-list',
   datePoll: 'name-prompt',
   iPhone: 'keep-open notice',
   booking: 'bookings coming-up notify-switch',
@@ -35,7 +36,7 @@ const components: Record<keyof typeof journeys, string> = {
   failing: 'arrears not-kept update',
   heavyUse: 'slowed',
 };
-const withoutText = 'avatar phi';
+const withoutText = 'avatar phi photo';
 const tagsOf = (names: string): string[] => names.split(' ').map(name => `ws-${name}`);
 
 test('every component of the app is covered by a translation walkthrough', () => {

@@ -11,6 +11,7 @@ export const FEATURES = [
   ['shared tables', 'workspace/editing', 'src/workspace/merge/tables/tables.test.ts'],
   ['working offline', 'app/offline app/status', 'e2e/editor/writing-together.spec.ts › browser closed and server stopped'],
   ['boards and polls', 'app/documents', 'src/app/documents/documents.test.ts'],
+  ['tables of records', 'app/documents', 'e2e/documents/records.spec.ts › on a phone a row takes five taps'],
   ['booking sheets', 'app/documents', 'src/app/documents/bookings/ws-bookings.test.ts'],
   ['languages', 'app/offline', 'e2e/languages/languages.spec.ts › the browser’s language'],
   ['unseen changes', 'app/news', 'src/app/news/unseen/unseen.test.ts'],

@@ -74,6 +74,8 @@ export const load = {
   /** Renaming, in the list, a document that people may have voted or booked in. */
   editing: () => import('./documents/editing.ts'),
   exportFiles: () => import('./export/files.ts'),
+  /** Exporting a page's table, or turning it into a document. */
+  pageTable: () => import('./export/page-table.ts'),
   find: () => import('./editor/find.ts'),
   /** In a space that has a guest link, or gets one. */
   guests: () => import('./guests/guests.ts'),

@@ -80,6 +80,8 @@ export const storedKeys = {
   board: {
     ...items,
     board: personal,
+    fields: personal,
+    layout: personal,
     tags: { ...ofNode, isPersonal: true },
     people: { ...ofNode, isPersonal: true },
     'card-comments': { ...ofNode, isPersonal: true },
@@ -178,7 +180,8 @@ export const storedKeys = {
 
 /**
  * The values of tree nodes that are more than content. One that `outlivesNode` is not erased with it: a card that has
- * moved to another board could be there twice, and a seat be used again. One that `isDerived` is no person's edit.
+ * moved to another board could be there twice, a seat be used again, and a field's cells be
+ * left behind. One that `isDerived` is no person's edit.
  */
 export const nodeKeys = {
   title: {},
@@ -191,6 +194,7 @@ export const nodeKeys = {
   wasMoved: { isDerived: true, outlivesNode: true },
   erasedNote: { isDerived: true, outlivesNode: true },
   movedTo: { outlivesNode: true },
+  fieldId: { outlivesNode: true },
   isPool: { outlivesNode: true },
   pool: { outlivesNode: true },
   seat: { outlivesNode: true },

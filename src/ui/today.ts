@@ -34,6 +34,10 @@ export const viewerZone = (): string => today().zone;
 /** The date that the person's calendar shows at an instant. */
 export const viewerDate = (atMs: number): string => wallTime(atMs, viewerZone()).date;
 
+/** What the person's calendar and clock show at an instant, as `2027-01-08 15:27`. */
+export const localMoment = (atMs: number): string =>
+  new Date(atMs - new Date(atMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 16).replace('T', ' ');
+
 /** A browser's date field reads the year 27 as `0027`. */
 export const inThisCentury = (date: string): string => date.replace(/^00(?=\d\d-)/, '20');
 

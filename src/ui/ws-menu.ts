@@ -143,6 +143,7 @@ export class WsMenu extends LitElement {
     return html`<button
         type="button"
         class="trigger"
+        part="trigger"
         aria-label=${this.label}
         aria-haspopup="menu"
         aria-expanded=${this.open ? 'true' : 'false'}

@@ -12,6 +12,8 @@ export type {
   CardSnapshot,
   ColumnSnapshot,
 } from './handles/board.ts';
+export type { FieldOptions, FieldSnapshot, FieldValue } from './handles/board-fields.ts';
+export type { FieldType } from './model/cells.ts';
 export type { AnswerSnapshot, PollHandle, PollSnapshot } from './handles/poll.ts';
 export type {
   BookingOutcome,

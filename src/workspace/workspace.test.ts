@@ -258,7 +258,7 @@ test.each(cardValues)(
   async ({ key, type, label, columnNames }) => {
     const [workspace] = await open('Ana');
     const board = workspace.create('board', 'Jobs', { columns: ['Open'] });
-    const [set, cleared] = type === 'day' ? ['2038-04-03', null] : [true, false];
+    const [set, cleared] = type === 'date' ? ['2038-04-03', null] : [true, false];
     const id = board.addCard('Open', { title: 'Paint', [key]: set });
     const read = () => board.toJSON().columns[0]?.cards[0]?.[key];
     expect(read()).toBe(set);

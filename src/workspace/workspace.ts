@@ -16,7 +16,7 @@ import { PollHandle } from './handles/poll.ts';
 import { SheetHandle } from './handles/sheet.ts';
 import { Listing, type DocumentEntry } from './listing.ts';
 import { repairWhenNeeded } from './merge/repair-when-needed.ts';
-import { beginBoard, defaultColumns } from './model/board.ts';
+import { beginBoard, beginTable, defaultColumns } from './model/board.ts';
 import { addDocument } from './model/catalogue.ts';
 import { parentKey } from './model/edits.ts';
 import { addFolder, foldersTree, moveInto } from './model/folders.ts';
@@ -36,6 +36,8 @@ export interface CreateOptions {
   readonly folder?: readonly string[];
   /** For a board. By default To do, Doing and Done. */
   readonly columns?: readonly string[];
+  /** For a board: the app opens it as a table. By default it then has one column, Rows. */
+  readonly table?: boolean;
   /**
    * For a booking sheet: each device holds a few tickets, which nobody else can book while it is offline.
    * False by default.
@@ -55,8 +57,8 @@ const kinds: { readonly [Kind in DocumentKind]: KindEntry<Kind> } = {
   page: { Handle: PageHandle },
   board: {
     Handle: BoardHandle,
-    options: ['columns'],
-    begin: (document, { columns }) => beginBoard(document, columns),
+    options: ['columns', 'table'],
+    begin: (document, { columns, table }) => (table ? beginTable : beginBoard)(document, columns),
   },
   poll: { Handle: PollHandle, begin: document => beginPoll(document, 'votes', []) },
   bookings: {
@@ -106,7 +108,9 @@ export class Workspace {
     checkText('title', title);
     const { options: allowed = [], begin } = kinds[kind];
     checkKeys('options', options, ['folder', ...allowed]);
-    const { folder = [], columns = defaultColumns, offlineSignUp = false } = options;
+    const { folder = [], table = false, offlineSignUp = false } = options;
+    const { columns = table ? ['Rows'] : defaultColumns } = options;
+    checkOneOf('table', table, [true, false]);
     checkOneOf('offlineSignUp', offlineSignUp, [true, false]);
     checkTexts('folder', folder);
     checkTexts('columns', columns);
@@ -114,7 +118,7 @@ export class Workspace {
     const id = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
     context.space.edits.run(() => {
       if (begin)
-        context.valuesOf(id).transact(document => begin(document, { folder, columns, offlineSignUp }));
+        context.valuesOf(id).transact(document => begin(document, { folder, columns, table, offlineSignUp }));
       context.catalogue.transact(catalogue => {
         addDocument(catalogue, id, kind, title);
         moveInto(catalogue, id, ensureFolder(catalogue, folder));

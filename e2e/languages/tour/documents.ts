@@ -88,6 +88,38 @@ export const planning: Journey = async tour => {
   });
 };
 
+export const records: Journey = async tour => {
+  const { page } = tour;
+  const size = page.viewportSize() ?? { width: 0, height: 0 };
+  await tour.add('Table', 'Name of the table', 'Vögel');
+  // A phone has a list in place of the grid.
+  await page.setViewportSize({ width: 1366, height: 660 });
+  for (const [name, type] of [
+    ['Zahl', 'number'],
+    ['Ort', 'choice'],
+    ['Tag', 'date'],
+    ['Wer', 'person'],
+    ['Bild', 'file'],
+  ] as const) {
+    await tour.press('Add a field…');
+    await tour.find('textbox', 'Name').fill(tour.own(name));
+    await tour.dialog.getByRole('combobox').selectOption(type);
+    await tour.look(`new-field-${type}`);
+    await tour.press('Add');
+  }
+  await page.setViewportSize(size);
+  await tour.press('Add a row');
+  await page.keyboard.insertText(tour.own('Star'));
+  await page.getByRole('textbox', { name: tour.own('Zahl'), exact: true }).fill(tour.own('viel'));
+  await tour.key('Tab');
+  await tour.look('new-row');
+  await tour.press('Add');
+  await tour.menu('filter', () => tour.press('Filter'));
+  if (size.width < 700) await tour.menu('table-options', () => tour.press('Table options'));
+  await page.setViewportSize({ width: 1366, height: 660 });
+  await tour.menu('heading', () => page.getByRole('button', { name: tour.own('Zahl'), exact: true }).click());
+};
+
 export const datePoll: Journey = async tour => {
   const { page } = tour;
   await tour.add('Poll', 'Name of the poll', 'Jahreshauptversammlung');

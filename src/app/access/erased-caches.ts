@@ -17,6 +17,7 @@ const cleaners: Readonly<Record<NonNullable<BrowserStore['quotes']>, Cleaner | u
   undo: forgetUndo,
   news: session => newsOf(session).forgetErased(),
   drafts: forgetDrafts,
+  filters: ({ spaceId }, store) => forgetKeys(store, spaceId),
 };
 
 /** Call it once the device has erased its own log. Idempotent. */
@@ -34,8 +35,12 @@ export function forgetErased(session: SpaceSession): void {
 
 /** The undo stacks that earlier replicas of this tab have stored for a reload. */
 function forgetUndo({ spaceId, replica }: ReplicaSession, store: BrowserStore): void {
+  forgetKeys(store, spaceId, key => key.endsWith(replica.replicaId));
+}
+
+function forgetKeys(...keys: Parameters<typeof removeKeys>): void {
   try {
-    removeKeys(store, spaceId, key => key.endsWith(replica.replicaId));
+    removeKeys(...keys);
   } catch (error) {
     // A browser that denies storage has none.
     ignoreExpected(error);

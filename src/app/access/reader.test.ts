@@ -119,7 +119,7 @@ test('a card opens, and cannot be changed or moved', { tags: 'rest' }, async () 
   openOn('board');
   await page.getByRole('button', { name: 'Lanterns' }).click();
   await expect.element(page.getByRole('dialog', { name: 'Card' })).toBeVisible();
-  expect(controlsOf('ws-board')).toEqual(['Close']);
+  expect(controlsOf('ws-board')).toEqual(['Table', 'Board', 'Close']);
   expect(await accessibilityFaults()).toEqual([]);
 });
 

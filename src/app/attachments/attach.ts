@@ -1,5 +1,6 @@
 /** Adds files to the space, and links to them from a text. */
 import { fileLinkOf } from '../../space/files/address.ts';
+import type { SpaceFile } from '../../space/files/space-file.ts';
 import type { PageSession } from '../session/document-session.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { additionsOf } from './additions.ts';
@@ -11,6 +12,12 @@ export interface AttachTarget {
   readonly page: PageSession;
   /** Undefined: the beginning of the text. Others may edit while the files are read. */
   readonly after: ReturnType<PageSession['anchorOf']> | undefined;
+}
+
+/** Undefined if it failed or was cancelled. */
+export function addFile(session: SpaceSession, content: File): Promise<SpaceFile | undefined> {
+  showAdditions(session);
+  return additionsOf(session).add(content);
 }
 
 export function showAdditions(session: SpaceSession): void {

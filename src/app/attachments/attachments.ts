@@ -3,7 +3,7 @@ import './ws-adding.ts';
 import './ws-file.ts';
 
 export { tabFileEngine } from '../../space/tab/tab-files.ts';
-export { attach } from './attach.ts';
+export { addFile, attach } from './attach.ts';
 export { filesOf } from './open-files.ts';
 export { bringFiles } from './pasted-files.ts';
 export { onlyCopiesWarning } from './strings.ts';

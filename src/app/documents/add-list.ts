@@ -1,7 +1,7 @@
 import type { ListKind } from '../../base/document-kinds.ts';
 import { assertNever } from '../../base/assert.ts';
 import { addCards } from './document-writer.ts';
-import type { ListItem } from './list.ts';
+import type { ListForm, ListItem } from './list.ts';
 import { addAnswerItems, addSlotItems } from './slot-table/writer.ts';
 
 type Arguments = Parameters<typeof addSlotItems>;
@@ -12,10 +12,11 @@ export async function addListTo(
   kind: ListKind,
   items: readonly ListItem[],
   progress: Arguments[2],
+  form?: ListForm,
 ): ReturnType<typeof addSlotItems> {
   switch (kind) {
     case 'board':
-      await addCards(target.session.valuesOf(target.documentId), items, undefined, progress);
+      await addCards(target.session.valuesOf(target.documentId), items, { form, progress });
       return [];
     case 'poll':
       return addAnswerItems(target, items, progress);

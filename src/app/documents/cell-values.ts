@@ -1,6 +1,7 @@
-/** Reads a table's cells as days and flags. What could mean two things is not read, and stays text. */
+/** Reads a table's cells as dates and ticks. What could mean two things is not read, and stays text. */
 import { scan } from './dates/grammar/scan.ts';
-import { viewerDate } from '../../ui/today.ts';
+import { localMoment, viewerDate } from '../../ui/today.ts';
+import { readDate, readTick } from '../../workspace/model/cells.ts';
 
 export interface CellValue {
   readonly value: string | boolean;
@@ -9,9 +10,6 @@ export interface CellValue {
 }
 export type CellReader = (cell: string) => CellValue | undefined;
 
-const yes =
-  /^(?:yes|y|true|1|x|[✓✔☑✅]\ufe0f?|checked|done|completed?|ja|wahr|oui|vrai|s[íìi]|sim|да|はい|是)$/iu;
-const no = /^(?:no|n|false|0|-|☐|unchecked|nein|falsch|non|faux|não|nee|нет|いいえ|否)$/i;
 const months = 'january february march april may june july august september october november december'.split(
   ' ',
 );
@@ -39,11 +37,13 @@ function readDay(cell: string, pattern: RegExp): CellValue | undefined {
   // Anything but a time may change the meaning, as the end of a range does.
   const isDate =
     /^(?:$|(?:T|,? )\d\d?:\d\d[^→]*$)/.test(rest) && new Date(value).getUTCDate() === Number(day);
-  return isDate ? { value: dayOfMoment(value, rest) ?? value, isWhole: rest === '' } : undefined;
+  if (!isDate) return undefined;
+  const atMs = instantOf(value, rest);
+  return { value: atMs === undefined ? value : viewerDate(atMs), isWhole: rest === '' };
 }
 
 /** A time with an offset is an instant, which may fall on another day in the person's zone. */
-function dayOfMoment(day: string, rest: string): string | undefined {
+function instantOf(day: string, rest: string): number | undefined {
   const [, time, offset = ''] =
     /^(?:T|,? )([\d:]+(?:\.\d+)?(?: ?[ap]m)?) ?(?=[zug+-])\(?(?:Z|UTC|GMT)? ?([+-]\d\d?(?::?\d\d)?)?\)?$/i.exec(
       rest.replace(' (', ' '),
@@ -53,7 +53,7 @@ function dayOfMoment(day: string, rest: string): string | undefined {
   const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (/p/i.test(half) ? 12 : 0);
   const [, sign = '+', aheadHours = '0', aheadMinutes = '0'] = /^(.)(\d\d??):?(\d\d)?$/.exec(offset) ?? [];
   const ahead = Number(`${sign}1`) * (60 * Number(aheadHours) + Number(aheadMinutes));
-  return viewerDate(Date.parse(day) + (60 * hours + Number(minute) - ahead) * 60_000);
+  return Date.parse(day) + (60 * hours + Number(minute) - ahead) * 60_000;
 }
 
 /** A day with a named month and its year, as the app shows it in any of its languages. */
@@ -80,12 +80,50 @@ function dayReader(column: readonly string[]): CellReader {
   return cell => patterns.map(pattern => readDay(cell, pattern)).find(Boolean) ?? readNamedDay(cell);
 }
 
+export type DateOrder = 'day-first' | 'month-first';
+
+const withClock =
+  /^(?<day>.*?)(?:T|,? +)(?<hour>\d\d?):(?<minute>\d\d)(?<second>:\d\d)?(?:[.,]\d+)?(?: ?(?<half>[ap])\.? ?m\b\.?| Uhr)?(?<zone>.*)$/i;
+/** A year of two digits that would be further ahead is in the last century. */
+const yearsAheadMax = 20;
+
+function readWholeDay(text: string, order: DateOrder): string | undefined {
+  const patterns = [...datePatterns, rivalPatterns[order === 'day-first' ? 0 : 1] as RegExp];
+  const read = patterns.map(pattern => readDay(text, pattern)).find(Boolean) ?? readNamedDay(text);
+  if (read?.isWhole !== true) return undefined;
+  const day = String(read.value);
+  const isPast = !/\d{4}/.test(text) && Number(day.slice(0, 4)) > new Date().getFullYear() + yearsAheadMax;
+  return isPast ? `19${day.slice(2)}` : day;
+}
+
+/** A day with its time, if it has one, as a cell stores them. A time with an offset becomes that of the person's clock. */
+export function readMoment(cell: string, order: DateOrder): string | undefined {
+  const text = cell.normalize('NFKC');
+  const {
+    day: written = text,
+    hour,
+    minute = '',
+    second = '',
+    half,
+    zone = '',
+  } = withClock.exec(text)?.groups ?? {};
+  const day = readDate(written) ?? readWholeDay(written, order);
+  if (day === undefined || hour === undefined) return day;
+  if (zone !== '') {
+    const atMs = instantOf(day, text.slice(written.length));
+    return atMs === undefined ? undefined : readDate(localMoment(atMs) + second);
+  }
+  const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (/p/i.test(half) ? 12 : 0);
+  return readDate(`${day} ${String(hours).padStart(2, '0')}:${minute}${second}`);
+}
+
 function readFlag(cell: string): CellValue | undefined {
-  if (yes.test(cell) || no.test(cell)) return { value: yes.test(cell), isWhole: true };
+  const tick = readTick(cell);
+  if (tick !== undefined) return { value: tick, isWhole: true };
   // Some programs write when a task was completed.
   const isDate = [...datePatterns, ...rivalPatterns].some(pattern => readDay(cell, pattern));
   return isDate ? { value: true, isWhole: false } : undefined;
 }
 
-export const cellReader = (type: 'day' | 'flag', column: readonly string[]): CellReader =>
-  type === 'day' ? dayReader(column) : readFlag;
+export const cellReader = (type: 'date' | 'checkbox', column: readonly string[]): CellReader =>
+  type === 'date' ? dayReader(column) : readFlag;

@@ -26,7 +26,7 @@ test.for([
   ['2038-06-14 01:00 +05:30', '2038-06-13T19:30Z'],
   ['June 14, 2038 11:30 PM (GMT-2)', '2038-06-15T01:30Z'],
 ] as const)('%s is due on the day that the person’s calendar shows then', ([cell, instant]) => {
-  expect(cellReader('day', [cell])(cell)?.value).toBe(viewerDate(Date.parse(instant)));
+  expect(cellReader('date', [cell])(cell)?.value).toBe(viewerDate(Date.parse(instant)));
 });
 
 test('a pasted checklist keeps its ticks, further lines and links', async () => {

@@ -16,6 +16,11 @@ import { recordedTitle } from './dates/local-dates.ts';
 import type { ContentSession } from '../session/space-session.ts';
 import { authorsOf, type Authored, type Fact } from '../../workspace/changes/read-changes.ts';
 import { strings } from './change-strings.ts';
+import { isCellKey } from '../../base/cell-keys.ts';
+import { fieldAt, fieldsTree, fieldWithKey } from '../../workspace/model/board-fields.ts';
+import { cellAs, decodeCell } from '../../workspace/model/cells.ts';
+import { directoryOf } from '../people/directory.ts';
+import { cellText, nameOfField } from './board/cell-text.ts';
 
 const quotedMax = 60;
 
@@ -57,14 +62,20 @@ export function factSentence(session: ContentSession, documentId: DocumentId, fa
     return strings.ofPerson(detail.type, namesOf(session, [fact]));
   const { document } = session.valuesOf(documentId);
   // A sheet has a map with the name of a poll's tree.
-  const tree = document.tree([sheetTree, pollTree].find(name => document.root.has(name)) ?? boardTree);
-  const titleOf = (node: OpId | undefined): string =>
-    recordedTitle(node && tree.spotOf(node) ? cleanTitle(tree.get(node, 'title')) : '');
-  const title = titleOf(nodeOf(key));
+  const node = nodeOf(key);
+  const isField = node !== undefined && document.tree(fieldsTree).spotOf(node) !== undefined;
+  const tree = document.tree(
+    isField ? fieldsTree : ([sheetTree, pollTree].find(name => document.root.has(name)) ?? boardTree),
+  );
+  const titleOf = (one: OpId | undefined): string =>
+    recordedTitle(one && tree.spotOf(one) ? cleanTitle(tree.get(one, 'title')) : '');
+  const title = titleOf(node);
+  const changedField = isField ? fieldAt(document, node) : undefined;
+  if (changedField !== undefined) return strings.ofField(detail.type, nameOfField(changedField));
   if (detail.type === 'moved' && typeof detail.to === 'object')
     return strings.movedTo(title, titleOf(detail.to));
-  const node = nodeOf(key);
-  const isOnBoard = node !== undefined && document.root.has(boardTree) && tree.spotOf(node) !== undefined;
+  const isOnBoard =
+    node !== undefined && !isField && document.root.has(boardTree) && tree.spotOf(node) !== undefined;
   if (detail.type === 'people' && isOnBoard) {
     const { people } = cardReader(document)(node);
     return people.length === 0
@@ -74,11 +85,19 @@ export function factSentence(session: ContentSession, documentId: DocumentId, fa
   if (detail.type !== 'set') return strings.ofItem(detail.type, title);
   const { field, value } = detail;
   if (field === 'due' && isDay(value)) return strings.due(title, dayText(value));
-  const former = recordedTitle(cleanTitle(fact.formerTitle));
+  const ofCell = isCellKey(field) ? fieldWithKey(document, field) : undefined;
+  if (ofCell !== undefined) {
+    const cell = cellAs(ofCell.type, decodeCell(value, directoryOf(session)));
+    const name = nameOfField(ofCell);
+    return cell
+      ? strings.cell(title, name, quoted(cellText(ofCell.type, cell, 'whole')))
+      : strings.emptied(title, name);
+  }
+  const former = recordedTitle(cleanTitle(fact.formerValue));
   if (field === 'title' && isOnBoard) {
     const what = tree.spotOf(node)?.parent === 'root' ? 'column' : 'card';
     const now = recordedTitle(cleanTitle(value));
-    return fact.formerTitle === undefined
+    return fact.formerValue === undefined
       ? strings.renamedOnBoard(what, now)
       : strings.renamedFrom(what, former, now);
   }

@@ -65,6 +65,16 @@ export const strings = {
       '{type, select, added {“{title}” was added} deleted {“{title}” was deleted} moved {“{title}” was moved} title {Renamed to “{title}”} tags {“{title}” has other tags} people {“{title}” is assigned differently} comment {“{title}” has a comment} note {The note of “{title}” changed} counted {“{title}” was counted} done {“{title}” is done} archived {“{title}” was archived} other {“{title}” changed}}',
       { type, title },
     ),
+  ofField: (type: string, field: string): string =>
+    t(
+      'unseen.ofField',
+      '{type, select, added {The field “{field}” was added} deleted {The field “{field}” was deleted} other {The field “{field}” changed}}',
+      { type, field },
+    ),
+  cell: (title: string, field: string, value: string): string =>
+    t('unseen.cell', '“{title}”: {field} is now {value}', { title, field, value }),
+  emptied: (title: string, field: string): string =>
+    t('unseen.emptied', '“{title}”: {field} is now empty', { title, field }),
   assigned: (title: string, names: string): string =>
     t('unseen.assigned', '“{title}” is now assigned to {names}', { title, names }),
   unassigned: (title: string): string =>

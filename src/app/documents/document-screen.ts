@@ -19,7 +19,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import type { Viewer } from './rename-traces.ts';
 import { strings } from './editing-strings.ts';
 import { editingOf, type Editing } from './editing.ts';
-import { trashOf, deleterOf } from '../../workspace/model/edits.ts';
+import { deleterOf } from '../../workspace/model/edits.ts';
 import type { DocumentElement, Items } from './kind.ts';
 import { ValuesController } from './values-controller.ts';
 import { keepChoice, storedPreference } from '../../ui/preferences.ts';
@@ -188,8 +188,8 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
 
   /** What was deleted, the latest first, and the Undo notice. */
   protected deletedItems(): TemplateResult {
-    const { lastDeleted, values } = this.editing;
-    const count = trashOf(values.document.tree(this.items.tree)).length;
+    const { lastDeleted } = this.editing;
+    const count = this.editing.deleted().length;
     return html`${count === 0 || this.session.isReader ? nothing : this.#deletedList(count)}
       <div class="undo-notice" role="status">
         ${
@@ -210,8 +210,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
 
   #deletedList(count: number): TemplateResult {
     const { deletedLimit: limit } = this;
-    const tree = this.editing.values.document.tree(this.items.tree);
-    const shown = limit === 0 ? [] : trashOf(tree).slice(-limit).toReversed();
+    const shown = limit === 0 ? [] : this.editing.deleted().slice(-limit).toReversed();
     return html`<details
       class="trash"
       .open=${limit > 0}
@@ -221,6 +220,7 @@ export abstract class DocumentScreen extends LitElement implements DocumentEleme
       <summary>${strings.deletedList(count)}</summary>
       <ul>
         ${shown.map(node => {
+          const tree = this.editing.values.document.tree(this.editing.treeOf(node));
           const title = recordedTitle(cleanTitle(tree.get(node, 'title')));
           const deleter = deleterOf(tree, node, this.viewer.directory);
           return html`<li>

@@ -11,7 +11,9 @@ import {
   addColumn,
   beginBoard,
   boardTree,
+  beginTable,
   fillCard,
+  fillCells,
   readBoard,
 } from '../../workspace/model/board.ts';
 import { addComment } from '../../workspace/model/card-comments.ts';
@@ -22,10 +24,18 @@ import type { Content, IncomingCard } from './incoming.ts';
 import { cardOf, wholeNoteOf } from './list-limits.ts';
 import { Note, noteLengthMax } from '../../workspace/model/notes.ts';
 import { addAll, pause, type Progress } from './in-pieces.ts';
-import type { ListItem } from './list.ts';
-import { firstColumns } from './board/column-strings.ts';
+import type { ListForm, ListItem } from './list.ts';
+import { firstColumns, tableColumn } from './board/column-strings.ts';
 import { recordAlias } from '../../workspace/model/card-moves.ts';
 import { nodeOf } from '../../workspace/model/edits.ts';
+import {
+  adoptFields,
+  changeField,
+  markAsTable,
+  readFields,
+  titleFieldId,
+  type FieldDefinition,
+} from '../../workspace/model/board-fields.ts';
 
 const answerableWriter = () => import('./answerable-writer.ts');
 
@@ -52,25 +62,42 @@ function addIncomingCard(
   document: Document,
   column: OpId,
   card: IncomingCard,
+  fieldIds: ReadonlyMap<string, string>,
   note = wholeNoteOf(card),
 ): OpId | undefined {
   const id = addCard(document, column, card.title);
   const people = card.people.map(name => ({ name, colour: 1 }));
   if (id === undefined) return undefined;
   fillCard(document, id, { ...card, note, people });
+  fillCells(document, id, card.cells, fieldIds);
   for (const { name, wallMs, text } of card.comments ?? [])
     addComment(id, { by: { name, colour: 1 }, wallMs, text })(document);
   return id;
 }
 
-/** `column`: the key of the board's column for items that name none; without it, the first. */
+function addFields(values: ValuesSession, fields: readonly FieldDefinition[] = []): Map<string, string> {
+  let ids = new Map<string, string>();
+  values.transact(document => (ids = adoptFields(document, fields)));
+  return ids;
+}
+
+interface CardOptions {
+  /** The key of the board's column for items that name none; without it, the first. */
+  readonly column?: string | undefined;
+  readonly form?: ListForm | undefined;
+  readonly progress?: Progress | undefined;
+}
+
 export async function addCards(
   values: ValuesSession,
   items: readonly ListItem[],
-  column?: string,
-  progress?: Progress,
+  { column, form, progress }: CardOptions = {},
 ): Promise<void> {
   const { columns } = readBoard(values.document);
+  const fieldIds = addFields(values, form?.fields);
+  const isUnnamed =
+    readFields(values.document)[0]?.name === '' && columns.every(({ cards }) => cards.length === 0);
+  if (form !== undefined && isUnnamed) values.transact(changeField(titleFieldId, { name: form.titleName }));
   const known = new Map(columns.map(({ title, id }) => [title.toLowerCase(), id]));
   let usual = columns.find(({ key }) => key === column)?.id ?? columns[0]?.id;
   values.transact(document => {
@@ -85,7 +112,7 @@ export async function addCards(
     items,
     (document, item) => {
       const id = item.group === '' ? usual : known.get(item.group.toLowerCase());
-      if (id !== undefined) addIncomingCard(document, id, cardOf(item));
+      if (id !== undefined) addIncomingCard(document, id, cardOf(item), fieldIds);
     },
     progress,
   );
@@ -101,13 +128,18 @@ export async function writeContent(
   const values = session.valuesOf(documentId);
   switch (content.kind) {
     case 'list': {
-      // A board that names its own columns needs no others.
-      const isGrouped = content.items.every(({ group }) => group !== '');
-      if (!isGrouped) values.transact(document => beginBoard(document, firstColumns));
-      await addCards(values, content.items, undefined, progress);
+      // Records with fields are a table. A board that names its own columns needs no others.
+      const { items, form } = content;
+      if (form !== undefined && items.every(({ group }) => group === ''))
+        values.transact(document => beginTable(document, [tableColumn]));
+      else if (items.some(({ group }) => group === ''))
+        values.transact(document => beginBoard(document, firstColumns));
+      await addCards(values, items, { form, progress });
       return 'board';
     }
-    case 'board':
+    case 'board': {
+      if (content.isTable === true) values.transact(markAsTable);
+      const fieldIds = addFields(values, content.fields);
       for (const { title, cards } of content.columns) {
         let column: OpId | undefined;
         values.transact(document => (column = addColumn(document, title)));
@@ -117,7 +149,7 @@ export async function writeContent(
           if (column === undefined) return;
           const text = wholeNoteOf(card);
           const isLong = text.length > noteLengthMax;
-          const id = addIncomingCard(document, column, card, isLong ? '' : text);
+          const id = addIncomingCard(document, column, card, fieldIds, isLong ? '' : text);
           const alias = nodeOf(card.key);
           if (alias !== undefined && id !== undefined) aliases.push([alias, id]);
           if (isLong && id !== undefined) long.push([new Note(session, documentId, boardTree, id), text]);
@@ -131,6 +163,7 @@ export async function writeContent(
         }
       }
       return 'board';
+    }
     case 'poll':
       await (await answerableWriter()).writePoll(session, documentId, content);
       return 'poll';

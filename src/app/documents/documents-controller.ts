@@ -20,6 +20,7 @@ import { mayManage } from '../session/naming.ts';
 import { isReadable } from './absence.ts';
 import { deletionOf } from './deletion.ts';
 import { kinds, untitledOf, storedTitleOf } from './by-kind.ts';
+import type { Variant } from './kind.ts';
 import type { Template } from './templates.ts';
 import { frameStrings } from '../session/frame-strings.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
@@ -335,14 +336,14 @@ export class DocumentsController {
   }
 
   /** Makes a document, fills it with what its kind begins with, and goes there. */
-  async create(kind: DocumentKind): Promise<boolean> {
+  async create(kind: DocumentKind, variant?: Variant): Promise<boolean> {
     const content = await kinds[kind].content().catch((): undefined => {
       tell(this.#host, 'remark-made', frameStrings.unloaded);
     });
     const session = this.#session;
     if (session === undefined || content === undefined) return false;
     const documentId = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
-    content.begin(session.valuesOf(documentId));
+    content.begin(session.valuesOf(documentId), variant);
     const replacesPage = kind !== 'page' && this.#isUntouched(session);
     session.catalogue.transact(document => addDocument(document, documentId, kind, ''));
     if (replacesPage) this.#remove(session.firstPage);

@@ -311,7 +311,7 @@ describe('Markdown files', () => {
       if (card) changeTags(card, [], ['food'])(document);
       beginPoll(document, 'votes', ['North']);
     });
-    expect(boardAsMarkdown('Who # brings', readBoard(document))).toBe(
+    expect(boardAsMarkdown('Who # brings', { ...readBoard(document), fields: [], isTable: false })).toBe(
       '# Who \\# brings\n\n## To \\*do\\*\n\n- \\<b> \\[x\\](javascript:y) (food)\n',
     );
     const [north] = readPoll(document).answers;

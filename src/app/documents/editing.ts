@@ -20,7 +20,7 @@ import {
   type Party,
 } from '../../workspace/model/agreed.ts';
 import { strings } from './editing-strings.ts';
-import { restoreNode, trashNode, type Edit } from '../../workspace/model/edits.ts';
+import { restoreNode, trashNode, trashOf, type Edit } from '../../workspace/model/edits.ts';
 import type { Items } from './kind.ts';
 import type { Target } from '../../workspace/model/review.ts';
 import { storedTitle } from '../../workspace/model/stored-title.ts';
@@ -145,9 +145,12 @@ export class Editing<Session extends ContentSession = SpaceSession> {
     const { replicaId, counter } = this.values.document.context;
     const first = counter.next;
     await create();
-    const added = [...this.values.document.tree(this.items.tree).walk()]
-      .map(({ id }) => id)
-      .filter(id => id.replicaId === replicaId && id.counter >= first);
+    const { document } = this.values;
+    const { tree, secondTree } = this.items;
+    const added = [
+      ...Array.from(document.tree(tree).walk(), ({ id }) => id),
+      ...(secondTree === undefined ? [] : document.tree(secondTree).children()),
+    ].filter(id => id.replicaId === replicaId && id.counter >= first);
     if (added.length > 0) this.record(sequence(added.toReversed().map(id => this.#deleting(id))));
   }
 
@@ -170,10 +173,29 @@ export class Editing<Session extends ContentSession = SpaceSession> {
     this.record(this.#restoring(node)());
   }
 
+  /** The name of the tree that has it. */
+  treeOf(node: OpId): string {
+    const { tree, secondTree } = this.items;
+    const isInSecond =
+      secondTree !== undefined && this.values.document.tree(secondTree).spotOf(node) !== undefined;
+    return isInSecond ? secondTree : tree;
+  }
+  #isNested(node: OpId): boolean {
+    return this.items.isNested === true && this.treeOf(node) === this.items.tree;
+  }
+
+  /** What can be restored. In each tree the latest is last. */
+  deleted(): OpId[] {
+    const { document } = this.values;
+    const second = this.items.secondTree && document.tree(this.items.secondTree);
+    const others = second ? trashOf(second).filter(node => second.get(node, 'from') === 'root') : [];
+    return [...trashOf(document.tree(this.items.tree)), ...others];
+  }
+
   #deleting(node: OpId): Step {
     return () => {
       const parties = this.#others(node);
-      const tree = this.values.document.tree(this.items.tree);
+      const tree = this.values.document.tree(this.treeOf(node));
       if (!this.did(() => trashNode(tree, node, selfOf(this.session)))) return undefined;
       this.notify(node, notices.deleted(this.#titleOf(node), this.items.agreed?.verb), parties);
       return this.#restoring(node);
@@ -181,8 +203,8 @@ export class Editing<Session extends ContentSession = SpaceSession> {
   }
   #restoring(node: OpId): Step {
     return () => {
-      const tree = this.values.document.tree(this.items.tree);
-      if (!this.did(() => restoreNode(tree, node, this.items.isNested === true))) return undefined;
+      const tree = this.values.document.tree(this.treeOf(node));
+      if (!this.did(() => restoreNode(tree, node, this.#isNested(node)))) return undefined;
       this.notify(node, notices.restored(this.#titleOf(node), this.items.agreed?.verb));
       return this.#deleting(node);
     };
@@ -235,7 +257,7 @@ export class Editing<Session extends ContentSession = SpaceSession> {
           tree.set(node, 'title', to);
           tree.set(node, 'when', when);
         });
-      if (node === undefined || this.items.isNested === true)
+      if (node === undefined || this.#isNested(node))
         titleChanged(
           this.session,
           { documentId: this.documentId, ...(node && { key: keyOf(node) }) },
@@ -258,7 +280,7 @@ export class Editing<Session extends ContentSession = SpaceSession> {
     return storedTitle(this.session, this.#target(node)).read();
   }
   #target(node: OpId | undefined): Target {
-    return { documentId: this.documentId, ...(node && { node: { tree: this.items.tree, id: node } }) };
+    return { documentId: this.documentId, ...(node && { node: { tree: this.treeOf(node), id: node } }) };
   }
 
   // ── What others agreed to ──────────────────────────────────────────────────────────────────────

@@ -26,6 +26,7 @@ import { noReply, questionTagOf } from '../../base/sheet-reply.ts';
 import type { GuestReply } from '../../services/guest-links/answer.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';
 import { pickSlotValues } from '../../services/bookings/slot-values.ts';
+import { cellsInJson, fieldsInJson } from './board/fields-json.ts';
 
 /** The version of the format that this version writes. */
 const versionMax = 1;
@@ -255,10 +256,16 @@ function boardIn(values: Values): ExportedDocument['content'] {
           tags: textsOf(card.tags),
           people: textsOf(card.people),
           ...readCardValues(key => card[key]),
+          ...(card.values !== undefined && { cells: cellsInJson(card.values) }),
           ...(Array.isArray(card.comments) && { comments: commentsIn(card) }),
         })),
     }));
-  return { kind: 'board', columns };
+  return {
+    kind: 'board',
+    columns,
+    ...(values.table === true && { isTable: true }),
+    ...(Array.isArray(values.fields) && { fields: fieldsInJson(values.fields) }),
+  };
 }
 
 function slotIn({ title, kind, places, ...rest }: Values): IncomingSlot {

@@ -18,29 +18,32 @@ export const pause = (): Promise<void> =>
 /** Called after each group of items is written. Throwing stops the import. */
 export type Progress = (written: number) => void;
 
-/** Adds items in groups that are small enough. */
+/** Each group is small enough for one transaction. */
+export function* groupsOf<T>(things: readonly T[]): Generator<T[]> {
+  let group: T[] = [];
+  let units = 0;
+  for (const thing of things) {
+    group.push(thing);
+    units += thingUnits + JSON.stringify(thing).length;
+    if (units <= editUnits) continue;
+    yield group;
+    [group, units] = [[], 0];
+  }
+  if (group.length > 0) yield group;
+}
+
+/** Adds items a group at a time. */
 export async function addAll<T>(
   values: ValuesSession,
   things: readonly T[],
   add: (document: Document, thing: T) => void,
   progress?: Progress,
 ): Promise<void> {
-  let group: T[] = [];
-  let units = 0;
-  const write = async (): Promise<void> => {
-    if (group.length === 0) return;
-    const written = group;
+  for (const group of groupsOf(things)) {
     values.transact(document => {
-      for (const thing of written) add(document, thing);
+      for (const thing of group) add(document, thing);
     });
-    [group, units] = [[], 0];
-    progress?.(written.length);
+    progress?.(group.length);
     await pause();
-  };
-  for (const thing of things) {
-    group.push(thing);
-    units += thingUnits + JSON.stringify(thing).length;
-    if (units > editUnits) await write();
   }
-  await write();
 }

@@ -15,5 +15,8 @@ export function withCards<Given extends Kinded>(
   change: (card: IncomingCard) => IncomingCard,
 ): Given | BoardContent {
   if (!isBoard(content)) return content;
-  return boardOf(content.columns.map(({ title, cards }) => ({ title, cards: cards.map(change) })));
+  return {
+    ...content,
+    columns: content.columns.map(({ title, cards }) => ({ title, cards: cards.map(change) })),
+  };
 }

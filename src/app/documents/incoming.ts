@@ -2,8 +2,10 @@
 import type { DocumentId } from '../../base/ids.ts';
 import type { SheetReply } from '../../base/sheet-reply.ts';
 import type { Dated } from '../../base/time-span.ts';
+import type { Cells } from '../../workspace/model/board.ts';
+import type { FieldDefinition } from '../../workspace/model/board-fields.ts';
 import type { CardValues } from '../../workspace/model/card-values.ts';
-import type { ListItem } from './list.ts';
+import type { ListForm, ListItem } from './list.ts';
 import type { ParsedRows } from './table-rows.ts';
 import type { GuestReply } from '../../services/guest-links/answer.ts';
 import type { SlotValues } from '../../services/bookings/slot-values.ts';
@@ -100,6 +102,8 @@ export interface ListedAttachment {
 
 export interface BoardContent {
   readonly kind: 'board';
+  readonly isTable?: boolean;
+  readonly fields?: readonly FieldDefinition[];
   readonly columns: readonly { readonly title: string; readonly cards: readonly IncomingCard[] }[];
 }
 
@@ -109,7 +113,7 @@ export type IncomingFolder = readonly { readonly key: string; readonly title: st
 export type Content =
   /** `start`: where its own text begins, after its front matter. */
   | { readonly kind: 'page'; readonly pieces: readonly Piece[]; readonly start: number }
-  | { readonly kind: 'list'; readonly items: readonly ListItem[] }
+  | { readonly kind: 'list'; readonly items: readonly ListItem[]; readonly form?: ListForm | undefined }
   /** It becomes a list once its layout is known. `isUnnamed`: a title above its header may name it. */
   | ({ readonly kind: 'table'; readonly isUnnamed: boolean } & ParsedRows)
   | BoardContent
@@ -126,6 +130,9 @@ export interface IncomingCard extends CardValues {
   readonly tags: readonly string[];
   readonly people: readonly string[];
   readonly comments?: readonly IncomingComment[];
+  readonly cells?: Cells;
+  /** By the id of a field: the source of its photo, which gets its address once it is stored. */
+  readonly photos?: Readonly<Record<string, string>>;
 }
 
 export type SkippedPart =

@@ -7,6 +7,7 @@ import type { LitElement, TemplateResult } from 'lit';
 import type { DocumentId } from '../../base/ids.ts';
 import type { OpId } from '../../crdt/context.ts';
 import type { Party } from '../../workspace/model/agreed.ts';
+import type { Fact } from '../../workspace/changes/read-changes.ts';
 import type { Part } from './search-parts.ts';
 import type { ContentSession, SpaceSession } from '../session/space-session.ts';
 import type { ValuesSession } from '../session/document-session.ts';
@@ -42,6 +43,8 @@ export type Verb = 'booked' | 'voted for';
 export interface Items {
   /** The name of the tree. */
   readonly tree: string;
+  /** A tree whose top-level nodes are renamed, deleted and restored as items are: a board's fields. */
+  readonly secondTree?: string;
   /** It has two levels. */
   readonly isNested?: boolean;
   /** What an item holds beside its title, as lines of text. It may be deleted. */
@@ -72,10 +75,13 @@ export interface DayShift {
   day(day: string): string;
 }
 
+/** A table is a board that opens as one. */
+export type Variant = 'table';
+
 export interface Content {
   readonly items?: Items;
   /** Fills a new document. */
-  begin(values: ValuesSession): void;
+  begin(values: ValuesSession, variant?: Variant): void;
   /** Fills the new document `to` with what people put into `from`, without their votes, bookings and ticks. */
   copy(session: ContentSession, from: DocumentId, to: DocumentId, shift?: DayShift): void;
   /** The days of its dates, as `2027-01-02`. */
@@ -110,7 +116,7 @@ export interface DocumentElement extends LitElement {
   /** Scrolls to a search result, by the key that `partsOf` gave it. `opens`: also opens it, if it can be. */
   reveal?(key: string, opens?: boolean): void;
   /** Marks the items that others have changed since the person last saw them. */
-  markUnseen?(keys: ReadonlySet<string>): void;
+  markUnseen?(facts: readonly Fact[]): void;
 }
 
 /** What each printed page of a sheet is for. */

@@ -12,6 +12,7 @@ import { numberOf } from '../../ui/format.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
 import { listStrings } from './list-strings.ts';
 import { literalText } from '../../workspace/text/stored-text.ts';
+import { cellLengthMax } from '../../workspace/model/cells.ts';
 
 const sentence = (cut: keyof typeof listStrings.cut, max: number, texts: readonly string[]): string[] =>
   texts.length === 0 ? [] : [listStrings.cut[cut](numberOf(max), examples(texts.map(withLocalDates)))];
@@ -26,6 +27,7 @@ export const cardOf = (item: ListItem): IncomingCard => ({
   tags: item.tags,
   people: item.people,
   ...item.card?.values,
+  ...(item.cells && { cells: item.cells }),
 });
 
 /** A title that is too long also stands whole at the start of the note. */
@@ -52,6 +54,13 @@ export function cutsOfBoard(columns: BoardContent['columns'], noteMax = noteLeng
       'comments',
       cardCommentLengthMax,
       titles(({ comments = [] }) => comments.some(({ text }) => text.length > cardCommentLengthMax)),
+    ),
+    ...sentence(
+      'cells',
+      cellLengthMax,
+      titles(({ cells = {} }) =>
+        Object.values(cells).some(value => typeof value === 'string' && value.length > cellLengthMax),
+      ),
     ),
     ...sentence(
       'tags',

@@ -6,13 +6,30 @@ export const listStrings = {
   roles: {
     title: t('lists.roles.title', 'Title'),
     note: t('lists.roles.note', 'Note'),
-    field: t('lists.roles.field', 'Detail'),
+    field: t('lists.roles.field', 'Field'),
     group: t('lists.roles.group', 'Board column'),
     tags: t('lists.roles.tags', 'Tags'),
     people: t('lists.roles.people', 'People'),
-    places: t('lists.roles.places', 'Places'),
     skip: t('lists.roles.skip', 'Leave out'),
   },
+  readings: {
+    '': t('lists.readings.none', 'Choose…'),
+    text: t('lists.readings.text', 'Text'),
+    point: t('lists.readings.point', 'Numbers with a decimal point'),
+    comma: t('lists.readings.comma', 'Numbers with a decimal comma'),
+    'day-first': t('lists.readings.dayFirst', 'Dates: day, then month'),
+    'month-first': t('lists.readings.monthFirst', 'Dates: month, then day'),
+  },
+  whichReading: (field: string, cell: string) =>
+    t('lists.whichReading', '“{field}” has the cell {cell}. Read the column as', {
+      field,
+      cell: examples([cell]),
+    }),
+  keptAsText: (fields: readonly string[]) =>
+    t('lists.keptAsText', 'Not clear as numbers or dates, and kept as text: {fields}.', {
+      fields: examples(fields),
+    }),
+  fields: (fields: string) => t('lists.fields', 'Fields: {fields}.', { fields }),
   header: (row: string) => t('lists.header', 'Read as the header: {row}.', { row: examples([row]) }),
   aboveHeader: (text: string) =>
     t('lists.aboveHeader', 'Left out above the header: {text}.', { text: examples([text]) }),
@@ -46,6 +63,8 @@ export const listStrings = {
       t('lists.cut.notes', 'Notes cut to {max} characters: {texts}.', { max, texts }),
     comments: (max: string, texts: string) =>
       t('lists.cut.comments', 'Comments cut to {max} characters: {texts}.', { max, texts }),
+    cells: (max: string, texts: string) =>
+      t('lists.cut.cells', 'Cells cut to {max} characters: {texts}.', { max, texts }),
     tags: (max: string, texts: string) =>
       t('lists.cut.tags', 'Tags and column names cut to {max} characters: {texts}.', { max, texts }),
     answers: (max: string, texts: string) =>

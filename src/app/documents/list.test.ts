@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readText, noteOf, rowsOfFile, type List } from './list.ts';
+import { readText, noteOf, plainItem, rowsOfFile, type List } from './list.ts';
 import { cutsOfBoard, fitItems, wholeNoteOf } from './list-limits.ts';
 import { listOfRows } from './table-list.ts';
 
@@ -64,7 +64,6 @@ describe('a table', () => {
       card: { values: { due: '2026-05-01' }, covered: [0] },
       places: undefined,
     });
-    expect(listOfTable('Slot;Plätze\nKajak;4\nSUP;2').items.map(({ places }) => places)).toEqual([4, 2]);
   });
 
   test.each([
@@ -97,15 +96,15 @@ describe('a table', () => {
     expect(titles(listOfTable("Card,Note\n'=1+1,\n'-5 °C,\n'tis,"))).toEqual(['=1+1', '-5 °C', "'tis"]);
   });
 
-  test('whole numbers are places however they are written, and names alone are no item', () => {
+  test('whole numbers are read however they are written, and names alone are no item', () => {
     const { items } = listOfTable('Slot;Seats\nKayak;4,0\nSUP;２');
-    expect(items.map(({ places }) => places)).toEqual([4, 2]);
+    expect(items.flatMap(({ cells = {} }) => Object.values(cells))).toEqual([4, 2]);
     expect(listOfTable('Title,Status,Notes\n').items).toEqual([]);
   });
 
   test('no cell is lost on a card', () => {
     const [item] = listOfTable('Item,Status,Quantity,Owner,Tags,Shop\nRope,Doing,3,Ana,sea,Pier').items;
-    expect(noteOf(item!)).toBe('Quantity: 3\nShop: Pier');
+    expect(Object.values(item!.cells!)).toEqual([3, 'Pier']);
     expect(item).toMatchObject({ title: 'Rope', group: 'Doing', tags: ['sea'], people: ['Ana'] });
   });
 
@@ -145,8 +144,11 @@ test.each(['"Gull" needs paint', '"Gull needs paint'])('the stray quote of %s sw
 
 test('whatever a limit cuts off is reported', () => {
   const long = 'a'.repeat(201);
-  const list = listOfText(`Slot\tSeats\nConcert\t500\nClosed\t0\n${long}\t2`);
-  const { items, cuts } = fitItems('bookings', list.items);
+  const slots = Object.entries({ Concert: 500, Closed: 0, [long]: 2 });
+  const { items, cuts } = fitItems(
+    'bookings',
+    slots.map(([title, places]) => ({ ...plainItem(title), places })),
+  );
   expect(items.map(({ title }) => title)).toEqual(['Concert', long]);
   expect(cuts).toEqual([
     'Cut to 400 places: “Concert, 500”.',

@@ -4,6 +4,8 @@
  */
 import type { Dated } from '../../base/time-span.ts';
 import type { CardValues } from '../../workspace/model/card-values.ts';
+import type { Cells } from '../../workspace/model/board.ts';
+import type { FieldDefinition } from '../../workspace/model/board-fields.ts';
 import { isTicked, withoutMarkers } from './list-markers.ts';
 import { cleanText } from './markdown-files.ts';
 import { guessLayout, isKnown, isValue } from './table-layout.ts';
@@ -26,8 +28,8 @@ export interface ListItem {
   readonly people: readonly string[];
   /** Its number of places, if the list gives one. */
   readonly places: number | undefined;
-  /** What the list calls that number. */
-  readonly placesName?: string;
+  /** By the ids of the list's fields. */
+  readonly cells?: Cells;
   /** The time of a slot or an answer. The title has it too. */
   readonly when?: Dated;
   /** The descriptive fields of a slot. */
@@ -36,7 +38,15 @@ export interface ListItem {
   readonly card?: { readonly values: CardValues; readonly covered: readonly number[] };
 }
 
+/** The fields that a table's columns become on a board. */
+export interface ListForm {
+  readonly fields: readonly FieldDefinition[];
+  /** The heading of the titles. */
+  readonly titleName: string;
+}
+
 export interface List {
+  readonly form?: ListForm | undefined;
   /** What stands above the table; empty: nothing. */
   readonly title: string;
   readonly items: readonly ListItem[];
@@ -104,10 +114,8 @@ function listOfMarkedLines(text: string, isKnownNumbered = false): List {
 export const textOfRow = (row: readonly string[] = []): string => row.filter(Boolean).join(' ');
 
 /** The cells for which a card has no field. */
-export const noteOf = ({ rest, places, placesName = '', card }: ListItem): string =>
-  [
-    ...(places === undefined ? [] : [[placesName, String(places)] as const]),
-    ...rest.filter((_, at) => card?.covered.includes(at) !== true),
-  ]
+export const noteOf = ({ rest, card }: ListItem): string =>
+  rest
+    .filter((_, at) => card?.covered.includes(at) !== true)
     .map(([name, value]) => (name === '' ? value : `${name}: ${value}`))
     .join('\n');

@@ -12,7 +12,7 @@ import { ImageStore } from '../images/image-store.ts';
 import { sessionForEach } from '../testing/session.ts';
 import { literal, literalLines } from '../../workspace/export/literal.ts';
 import { boardAsMarkdown } from '../../workspace/export/board-export.ts';
-import type { Board } from '../../workspace/model/board.ts';
+import type { WholeBoard } from '../../workspace/model/board.ts';
 import { cleanTitle } from '../../base/values.ts';
 
 const space = sessionForEach();
@@ -99,7 +99,10 @@ test('a card’s note means below its card what it means by itself', () => {
   ];
   const comments = [{ by: { name: 'Ana', colour: 1 }, wallMs: 0, text: '*not bold*' }];
   const cards = notes.map(note => ({ title: 'Card', note, tags: [], people: [], comments, commentCount: 1 }));
-  const markdown = boardAsMarkdown('Board', { columns: [{ title: 'To do', cards }] } as unknown as Board);
+  const markdown = boardAsMarkdown('Board', {
+    columns: [{ title: 'To do', cards }],
+    fields: [],
+  } as unknown as WholeBoard);
   for (const page of [ours(markdown), theirs(markdown)]) {
     const links = [...page.querySelectorAll<HTMLAnchorElement>('a[href^=https]')];
     expect(links.map(({ href }) => href.at(-1))).toEqual(['a', 'a', 'b']);

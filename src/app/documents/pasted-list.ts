@@ -1,5 +1,7 @@
 /** Handles a list pasted into a field. Loaded at the first such paste. */
 import type { ListKind } from '../../base/document-kinds.ts';
+import type { Document } from '../../crdt/document/document.ts';
+import { readFields } from '../../workspace/model/board-fields.ts';
 import { readText, textOfRow, type List } from './list.ts';
 import { readerFor } from './table-readers.ts';
 import type { ParsedRows } from './table-rows.ts';
@@ -21,9 +23,10 @@ export async function listOfCells(
   field: HTMLElement,
   kind: ListKind,
   table: ParsedRows,
+  board?: Document,
 ): Promise<List | undefined> {
   const { rows } = table;
-  const reader = await readerFor(kind);
+  const reader = await readerFor(kind, { fields: board && readFields(board) });
   const guess = reader.guess(rows);
   if (reader.isEvident(rows, guess)) {
     const list = reader.read(table, guess);

@@ -5,7 +5,10 @@ import { wholeListOf } from '../../ui/format.ts';
 import { nameOf } from '../../ui/names.ts';
 import { cardValues } from '../../workspace/model/card-values.ts';
 
-const flags = new Set(['Chosen', ...cardValues.flatMap(({ type, label }) => (type === 'flag' ? label : []))]);
+const flags = new Set([
+  'Chosen',
+  ...cardValues.flatMap(({ type, label }) => (type === 'checkbox' ? label : [])),
+]);
 const nameLists = new Set(['People', 'Yes', 'If need be', 'No', 'Booked by', 'Requested by', 'Waiting list']);
 
 /** `label`: the field's English one. */

@@ -4,7 +4,7 @@
  */
 // The usual entry packs larger sheets in a Worker made of text, which our policy refuses.
 import writeXlsxFile, { type Cell as SheetCell } from 'write-excel-file/universal-single-thread';
-import type { Cell, Table } from '../../workspace/export/tables.ts';
+import { textOf, type Cell, type Table, type WallDate } from '../../workspace/export/tables.ts';
 
 // Both formats load as one chunk.
 export { csvOf } from '../../workspace/export/csv.ts';
@@ -24,10 +24,22 @@ const fitted = (text: string): string =>
 /** A workbook has no time zones: people read the time of their own clock. */
 const localTime = (date: Date): Date => new Date(date.getTime() - date.getTimezoneOffset() * 60_000);
 
+/** Excel has no earlier dates, and miscounts the first two months of 1900. */
+const firstDay = '1900-03-01';
+
+function dateCell({ wallDate }: WallDate): SheetCell {
+  if (wallDate < firstDay) return cellOf(wallDate);
+  const [day = '', time = '00:00'] = wallDate.split(' ');
+  const format = 'yyyy-mm-dd hh:mm:ss'.slice(0, wallDate.length);
+  return { value: new Date(`${day}T${time}Z`), type: Date, format, alignVertical: 'top' };
+}
+
 function cellOf(cell: Cell): SheetCell {
   if (cell === undefined) return null;
   if (cell instanceof Date)
     return { value: localTime(cell), type: Date, format: 'yyyy-mm-dd hh:mm', alignVertical: 'top' };
+  if (typeof cell === 'object') return dateCell(cell);
+  if (cell === true) return { value: true, type: Boolean, alignVertical: 'top' };
   if (typeof cell === 'number') return { value: cell, type: Number, alignVertical: 'top' };
   // The cell stays text even after it is edited in Excel.
   return { value: fitted(cell), type: String, format: '@', wrap: true, alignVertical: 'top' };
@@ -38,7 +50,7 @@ function widthOf(cells: readonly Cell[]): number {
   const lengths = cells.flatMap(cell =>
     cell instanceof Date
       ? [16]
-      : String(cell ?? '')
+      : textOf(cell)
           .split('\n')
           .map(line => line.length),
   );

@@ -2,10 +2,11 @@
 import { mapCardValues } from '../../workspace/model/card-values.ts';
 import { slotRoleOfName } from './slot-table/column-names.ts';
 import type { OrSlotValueKey } from '../../services/bookings/slot-values.ts';
+import { readTick } from '../../workspace/model/cells.ts';
 
 export type Rows = readonly (readonly string[])[];
 
-/** `field`: a line of the note, with the column's name. `skip`: left out. */
+/** `field`: one of a board's own fields. `skip`: left out. */
 export type Role = OrSlotValueKey<keyof typeof names | 'date' | 'start' | 'end' | 'field' | 'skip'>;
 
 export interface Layout {
@@ -20,7 +21,12 @@ export interface Layout {
   /** The person's answers, where dates or hours could mean two things. */
   readonly order?: 'day-first' | 'month-first';
   readonly half?: 'am' | 'pm';
+  /** By column: the person's answer, where a field's cells do not agree on one reading. */
+  readonly readings?: Readonly<Record<number, ColumnReading | undefined>>;
 }
+
+/** Numbers by their decimal mark, or dates by their order. */
+export type ColumnReading = 'text' | 'point' | 'comma' | 'day-first' | 'month-first';
 
 /** A title may take this many rows above the header. */
 export const headerRowMax = 10;
@@ -43,7 +49,7 @@ const names = {
 
 /** Columns that are common, and never the title. */
 const otherNames =
-  /^(?:#|(?:.+[ _])?id|key|n[or]\.?|pos\.?|type|typ|tipo|kind|priority|priorität|date|day|time|zeit|uhrzeit|datum|fecha|due(?: date)?|price|preis|prix|precio|done)$/i;
+  /^(?:#|(?:.+[ _])?id|key|n[or]\.?|pos\.?|type|typ|tipo|kind|priority|priorität|date|day|time|zeit|uhrzeit|datum|fecha|due(?: date)?|price|preis|prix|precio|done|remarks?|comments?|bemerkung(?:en)?|commentaires?|observaciones)$/i;
 const totalNames =
   /^(?:(?:grand |sub-? ?)?totals?|total général|sous-total|sum|(?:zwischen|gesamt)?summe|(?:ins)?gesamt|ergebnis|somme|suma|totale|totaal|razem|итого|всего|合計|合计|总计)(?: ?\(.*\))? ?:?$/i;
 const unit =
@@ -124,8 +130,9 @@ function guessRoles(head: readonly string[], body: Rows, width: number): Role[] 
     if (roles[at] !== 'field' && roles[at] !== 'note') return 0;
     if (/^content$/i.test(head[at] ?? '')) return 5;
     if (cells.length === 0) return 0;
-    if (otherNames.test(head[at] ?? '') || mostly(cells, cell => isValue(cell) || identifier.test(cell)))
-      return 1;
+    const isData = (cell: string): boolean =>
+      isValue(cell) || identifier.test(cell) || readTick(cell) !== undefined;
+    if (otherNames.test(head[at] ?? '') || mostly(cells, isData)) return 1;
     // A type repeats, and an occasional remark is mostly empty.
     if (2 * new Set(cells).size <= body.length) return 2;
     return roles[at] === 'note' ? 3 : 4;

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { truncate } from '../../base/shorten.ts';
-import { headerRowMax, type Layout, type Role } from './table-layout.ts';
+import { headerRowMax, type ColumnReading, type Layout, type Role } from './table-layout.ts';
 import { strings } from './table-preview-strings.ts';
 import type { Question, TablePreview } from './table-reader.ts';
 import { fullTitle } from './dates/local-dates.ts';
@@ -63,11 +63,19 @@ function row({ table, layout, change }: Props, at: number): TemplateResult {
   </tr>`;
 }
 
+const answerTo = (layout: Layout, key: Question['key']): string | undefined =>
+  typeof key === 'number' ? layout.readings?.[key] : layout[key];
+
+const withAnswer = (layout: Layout, key: Question['key'], answer: string | undefined): Layout =>
+  typeof key === 'number'
+    ? { ...layout, readings: { ...layout.readings, [key]: answer as ColumnReading | undefined } }
+    : { ...layout, [key]: answer };
+
 function question({ layout, change }: Props, { key, text, choices }: Question): TemplateResult {
-  const chosen = layout[key] ?? Object.keys(choices)[0];
+  const chosen = answerTo(layout, key) ?? Object.keys(choices)[0];
   return html`<label class="choice question">
     ${text}
-    <select @change=${(event: Event) => change({ ...layout, [key]: valueOf(event) || undefined })}>
+    <select @change=${(event: Event) => change(withAnswer(layout, key, valueOf(event) || undefined))}>
       ${Object.entries(choices).map(([value, label]) => html`<option value=${value} .selected=${live(value === chosen)}>${label}</option>`)}
     </select>
   </label>`;
@@ -78,7 +86,8 @@ export function tablePreview(props: Props): TemplateResult {
   const { rows, reader } = table;
   const review = reader.review?.(rows, layout);
   const isUndecided =
-    review?.questions.some(({ key, choices }) => '' in choices && layout[key] === undefined) === true;
+    review?.questions.some(({ key, choices }) => '' in choices && answerTo(layout, key) === undefined) ===
+    true;
   const count =
     review && !isUndecided ? review.items.length : rows.length - layout.header - 1 - layout.skipped.length;
   const isBlocked = isUndecided || review?.items.length === 0;

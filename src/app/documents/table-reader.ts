@@ -5,11 +5,15 @@ import { guessLayout, isEvident, type Layout, type Role, type Rows } from './tab
 import type { ParsedRows } from './table-rows.ts';
 import { listStrings } from './list-strings.ts';
 import { fieldStrings } from './field-strings.ts';
-import { listOfRows } from './table-list.ts';
+import { listOfRows, namesakeIn, type CardTarget } from './table-list.ts';
+import { titleFieldId } from '../../workspace/model/board-fields.ts';
+import { typeNames } from './board/cell-strings.ts';
+import type { FieldColumn } from './field-columns.ts';
 
 /** Something that the cells leave open. */
 export interface Question {
-  readonly key: 'order' | 'half';
+  /** A number is a column, for `Layout.readings`. */
+  readonly key: 'order' | 'half' | number;
   readonly text: string;
   /** By the value for `Layout`. With an empty value among them, it must be answered. */
   readonly choices: Readonly<Record<string, string>>;
@@ -39,21 +43,62 @@ export interface TablePreview {
   readonly canBePage?: boolean;
 }
 
-export const cardReader: TableReader = {
-  roles: {
-    title: listStrings.roles.title,
-    note: listStrings.roles.note,
-    field: listStrings.roles.field,
-    group: listStrings.roles.group,
-    tags: listStrings.roles.tags,
-    people: listStrings.roles.people,
-    ...mapCardValues('key', ({ label }) => fieldStrings.label(label)),
-    places: listStrings.roles.places,
-    skip: listStrings.roles.skip,
-  },
-  singleRoles: ['title', 'group', 'places', ...cardValues.map(({ key }) => key)],
-  spareRole: 'field',
-  guess: guessLayout,
-  isEvident,
-  read: listOfRows,
-};
+/** A column that is named like one of the board's fields goes there, whatever else its name may mean. */
+function guessCardLayout(rows: Rows, header: number | undefined, target: CardTarget): Layout {
+  const layout = guessLayout(rows, header);
+  const namesakes = layout.roles.map((_, at) => namesakeIn(target, rows[layout.header]?.[at])?.id);
+  const roles = layout.roles.map((role, at): Role => {
+    const id = namesakes[at];
+    if (id !== undefined)
+      return id === titleFieldId ? 'title' : (cardValues.find(({ key }) => key === id)?.key ?? 'field');
+    return role === 'places' || (role === 'title' && namesakes.includes(titleFieldId)) ? 'field' : role;
+  });
+  return { ...layout, roles };
+}
+
+function questionOf(at: number, { field, doubt }: FieldColumn): Question[] {
+  if (doubt === undefined) return [];
+  const readings = doubt.isTie
+    ? (['', ...doubt.readings, 'text'] as const)
+    : (['text', ...doubt.readings] as const);
+  const choices = Object.fromEntries(readings.map(reading => [reading, listStrings.readings[reading]]));
+  return [{ key: at, text: listStrings.whichReading(field.name, doubt.cell), choices }];
+}
+
+export function cardReader(target: CardTarget = {}): TableReader {
+  const review = (rows: Rows, layout: Layout) => {
+    const { columns, form, ...list } = listOfRows({ rows, strayQuotes: [] }, layout, target);
+    const made = form?.fields.map(
+      ({ name, type }) => `${name} (${typeNames[namesakeIn(target, name)?.type ?? type]})`,
+    );
+    return {
+      ...list,
+      remarks: made ? [listStrings.fields(made.join(', '))] : [],
+      questions: [...columns].flatMap(([at, column]) => questionOf(at, column)),
+    };
+  };
+  /** A layout is of one table, and the preview asks on each render. */
+  const reviews = new WeakMap<Layout, ReturnType<typeof review>>();
+  return {
+    roles: {
+      title: listStrings.roles.title,
+      note: listStrings.roles.note,
+      field: listStrings.roles.field,
+      group: listStrings.roles.group,
+      tags: listStrings.roles.tags,
+      people: listStrings.roles.people,
+      ...mapCardValues('key', ({ label }) => fieldStrings.label(label)),
+      skip: listStrings.roles.skip,
+    },
+    singleRoles: ['title', 'group', ...cardValues.map(({ key }) => key)],
+    spareRole: 'field',
+    guess: (rows, header) => guessCardLayout(rows, header, target),
+    isEvident,
+    read: (table, layout) => listOfRows(table, layout, target),
+    review(rows, layout) {
+      const result = reviews.get(layout) ?? review(rows, layout);
+      reviews.set(layout, result);
+      return result;
+    },
+  };
+}

@@ -3,6 +3,7 @@
  * wrote the file, so it is the one that divides the rows most evenly, with the comma as the last guess.
  */
 import Papa from 'papaparse';
+import type { DecimalMark } from '../../workspace/model/numbers.ts';
 import { isKnown, roleOfName, type Rows } from './table-layout.ts';
 
 export interface ParsedRows {
@@ -10,12 +11,15 @@ export interface ParsedRows {
   readonly rows: Rows;
   /** Cells that open a quote and do not close it at their end. Their quotes are kept as text. */
   readonly strayQuotes: readonly string[];
+  /** If the file says which its numbers have. */
+  readonly decimalMark?: DecimalMark;
 }
 
 const separators = ['\t', ';', '|', ','];
 const sampleRows = 50;
 /** Keeps spreadsheets from computing what somebody wrote: our own exports have it. */
 const guardedFormula = /^'(?=[=+\-@\t\r\n\uff0b\uff0d\uff1d\uff20])/;
+export const withoutFormulaGuard = (cell: string): string => cell.replace(guardedFormula, '');
 
 function parse(text: string, delimiter: string, preview: number): ParsedRows {
   const options = { delimiter, newline: '\n', skipEmptyLines: 'greedy', preview } as const;
@@ -35,7 +39,7 @@ function parse(text: string, delimiter: string, preview: number): ParsedRows {
     });
     result = Papa.parse<string[]>(repaired, options);
   }
-  const rows = result.data.map(row => row.map(cell => cell.trim().replace(guardedFormula, '')));
+  const rows = result.data.map(row => row.map(cell => withoutFormulaGuard(cell.trim())));
   return { rows, strayQuotes };
 }
 

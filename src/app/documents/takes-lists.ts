@@ -3,7 +3,8 @@
  * its lines into one long name.
  */
 import type { ListKind } from '../../base/document-kinds.ts';
-import type { ListItem } from './list.ts';
+import type { ValuesSession } from '../session/document-session.ts';
+import type { ListForm, ListItem } from './list.ts';
 import type {} from '../status/remark-controller.ts';
 import { tell } from '../../ui/tell.ts';
 import { strings } from './editing-strings.ts';
@@ -11,19 +12,25 @@ import { strings } from './editing-strings.ts';
 const load = () => import('./pasted-list.ts');
 type Lists = Awaited<ReturnType<typeof load>>;
 
-/** For pasting and dropping. `add`: adds the items of a list, and may add to the remarks; one line is no list. */
+/** For pasting and dropping. `add`: adds the items of a list, and may add to the remarks; one line is no list.
+ * `board`: the one whose fields a table's columns may name. */
 export const takesLists =
   (
     kind: ListKind,
-    add: (items: readonly ListItem[], lists: Lists, remarks: string[]) => Promise<void> | void,
+    add: (
+      items: readonly ListItem[],
+      lists: Lists,
+      remarks: string[],
+      form?: ListForm,
+    ) => Promise<void> | void,
+    board?: Pick<ValuesSession, 'document'>,
   ) =>
-  (event: ClipboardEvent | DragEvent): void => {
+  (event: ClipboardEvent | DragEvent, field = event.currentTarget as HTMLElement): void => {
     const data = event instanceof DragEvent ? event.dataTransfer : event.clipboardData;
     const text = data?.getData('text/plain') ?? '';
     if (!/[\t\r\n]/.test(text.trim())) return;
     event.preventDefault();
     const html = data?.getData('text/html') ?? '';
-    const field = event.currentTarget as HTMLElement;
     load()
       .then(async lists => {
         const pasted = await lists.readPasted(kind, text, html);
@@ -31,11 +38,12 @@ export const takesLists =
           tell(field, 'remark-made', strings.listTooLong);
           return;
         }
-        const list = 'rows' in pasted ? await lists.listOfCells(field, kind, pasted) : pasted;
+        const list =
+          'rows' in pasted ? await lists.listOfCells(field, kind, pasted, board?.document) : pasted;
         if (list === undefined) return;
         const { items, cuts } = lists.fitItems(kind, list.items);
         const remarks = [...cuts, ...list.remarks];
-        await add(items, lists, remarks);
+        await add(items, lists, remarks, list.form);
         if (remarks.length > 0) tell(field, 'remark-made', remarks.join(' '));
       })
       .catch((error: unknown) => {

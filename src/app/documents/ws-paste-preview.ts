@@ -36,7 +36,7 @@ class WsPastePreview extends LitElement {
 /** Resolves to undefined if the person stops, pastes again, or opens another document. */
 export function previewCells(
   field: HTMLElement,
-  table: Omit<TablePreview, 'name'>,
+  table: Omit<TablePreview, 'name'> & { readonly name?: string },
 ): Promise<Layout | undefined> {
   document.querySelector<WsPastePreview>('ws-paste-preview')?.answered();
   const element = Object.assign(new WsPastePreview(), {

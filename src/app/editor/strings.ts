@@ -31,6 +31,8 @@ export const labels = {
   moveColumnRight: t('editor.action.moveColumnRight', 'Move column right'),
   deleteColumn: t('editor.action.deleteColumn', 'Delete column'),
   deleteTable: t('editor.action.deleteTable', 'Delete table'),
+  exportTable: t('editor.action.exportTable', 'Export table…'),
+  convertTable: t('editor.action.convertTable', 'Turn into a document…'),
   insert: t('editor.action.insert', 'Insert'),
   textStyle: t('editor.action.textStyle', 'Text style'),
   row: t('editor.action.row', 'Row'),

@@ -1,6 +1,7 @@
 /** The menus of a table's rows and columns. Alt+F10 and a right click open both as one. */
 import { StateEffect, StateField, Transaction, type EditorState, type Extension } from '@codemirror/state';
 import { EditorView, ViewPlugin, keymap, showPanel, type Command } from '@codemirror/view';
+import { load } from '../chunks.ts';
 import { toggleMenu, type Choice } from './caret-menu.ts';
 import { cellKeys, editTable, focusCaret, revert } from './preview/cell-editor.ts';
 import { caretCell } from './preview/tables.ts';
@@ -71,19 +72,26 @@ const undoNotice = StateField.define<HTMLElement | undefined>({
   provide: field => showPanel.from(field, dom => (dom ? () => ({ dom, top: true }) : null)),
 });
 
+const wholeTable = (['exportTable', 'convertTable'] as const).map((id): Choice => ({
+  id,
+  label: labels[id],
+  run: view => void load.pageTable().then(actions => actions[id](view)),
+}));
+
 const menuOf = (name: string, edits: Edits) => ({
   name,
   choices(state: EditorState, typed: string): Choice[] {
     const cell = caretCell(state);
     if (cell === undefined || typed !== '') return [];
     const isMirrored = runsRightToLeft(state.sliceDoc(cell.table.from, cell.table.to));
-    return (Object.entries({ ...edits(isMirrored), deleteTable }) as [ActionId, TableEdit][])
+    const changes = (Object.entries({ ...edits(isMirrored), deleteTable }) as [ActionId, TableEdit][])
       .filter(([, edit]) => edit(state, cell) !== undefined)
-      .map(([id, edit]) => ({
+      .map(([id, edit]): Choice => ({
         id,
         label: labels[id],
         run: view => (edit === deleteTable ? deleteWithUndo(view) : editTable(view, edit)),
       }));
+    return changes.toSpliced(-1, 0, ...wholeTable);
   },
 });
 

@@ -36,6 +36,7 @@ import type {
   Brought,
   Content,
   Flaw,
+  IncomingCard,
   IncomingDocument,
   IncomingFolder,
   LeftOut,
@@ -51,6 +52,8 @@ import { tablePage } from '../documents/table-page.ts';
 import { labels } from './label-strings.ts';
 import { listStrings } from '../documents/list-strings.ts';
 import { pageLengthMax } from '../../base/limits.ts';
+import { readFields } from '../../workspace/model/board-fields.ts';
+import { isFile } from '../../workspace/model/cells.ts';
 
 /** An open document that takes lists. */
 export interface OpenList {
@@ -317,7 +320,8 @@ export class Delivery {
       ...remarks.map(text => ({ type: 'remark', text }) as const),
     ];
     if (content.kind === 'table') {
-      const reader = await readerFor(into?.kind);
+      const fields = into && readFields(session.valuesOf(into.documentId).document);
+      const reader = await readerFor(into?.kind, { fields, decimalMark: content.decimalMark });
       this.#stopped.signal.throwIfAborted();
       const layout = await this.#layoutOf(title, content.rows, reader);
       if (layout.isPage === true)
@@ -337,7 +341,7 @@ export class Delivery {
           title: isNamedByText ? list.title : title,
           flaws: flawsWith([...above, ...list.remarks]),
         },
-        { kind: 'list', items: list.items },
+        { kind: 'list', items: list.items, form: list.form },
       );
     }
     const { items, cuts } = fitContent(content, into?.kind);
@@ -351,7 +355,7 @@ export class Delivery {
     if (into !== undefined && content.kind === 'list') {
       try {
         const target = { session, documentId: into.documentId };
-        cuts.push(...(await addListTo(target, into.kind, items, progress)));
+        cuts.push(...(await addListTo(target, into.kind, items, progress, content.form)));
       } finally {
         this.#imported.push({ ...into, title: '', path, flaws: flawsWith(cuts), added: done });
       }
@@ -367,7 +371,7 @@ export class Delivery {
   async #write(incoming: IncomingDocument): Promise<void> {
     const { session } = this.#options;
     const { documentId, title, path, folder, content, flaws } = incoming;
-    if (content.kind !== 'page') return this.#writeValues(incoming, await this.#withNotes(content));
+    if (content.kind !== 'page') return this.#writeValues(incoming, await this.#withAddresses(content));
     const { text, unreadable } = await this.#textOf(content.pieces);
     await writePage(session, documentId, text);
     for (const thread of incoming.threads ?? []) {
@@ -407,11 +411,20 @@ export class Delivery {
     }
     return { text: parts.join(''), unreadable };
   }
-  async #withNotes(content: Exclude<Content, { kind: 'page' }>): Promise<typeof content> {
-    const notes = new Map<unknown, string>();
-    for (const card of cardsIn(content))
-      if (card.notePieces !== undefined) notes.set(card, (await this.#textOf(card.notePieces)).text);
-    return withCards(content, card => ({ ...card, note: notes.get(card) ?? card.note }));
+  /** Stores the pictures and files of its cards. */
+  async #withAddresses(content: Exclude<Content, { kind: 'page' }>): Promise<typeof content> {
+    const stored = new Map<IncomingCard, IncomingCard>();
+    for (const card of cardsIn(content)) {
+      const note = card.notePieces === undefined ? card.note : (await this.#textOf(card.notePieces)).text;
+      const cells = { ...card.cells };
+      for (const [field, source] of Object.entries(card.photos ?? {})) {
+        const [address] = await this.#picture({ source });
+        const photo = cells[field];
+        if (address !== undefined && isFile(photo)) cells[field] = { ...photo, address };
+      }
+      stored.set(card, { ...card, note, cells });
+    }
+    return withCards(content, card => stored.get(card) ?? card);
   }
   /** `shown`: what the list calls it. */
   #recordImported(imported: ImportedDocument, shown: string): void {
@@ -456,7 +469,7 @@ export class Delivery {
   }
 
   /** The addresses of its parts, or that of its file. None if it cannot be read. */
-  async #picture({ source }: PictureInText): Promise<readonly string[]> {
+  async #picture({ source }: Pick<PictureInText, 'source'>): Promise<readonly string[]> {
     const known = this.#stored.get(source);
     if (known !== undefined) return known;
     const answer = await this.#ask({ type: 'picture', source });

@@ -4,6 +4,8 @@
  */
 import { newDocumentId, type DocumentId } from '../../base/ids.ts';
 import { escapeInline } from '../../space/pages/escape.ts';
+import type { Cells } from '../../workspace/model/board.ts';
+import { isFile } from '../../workspace/model/cells.ts';
 import { cleanPath, isBeside, titleOfFile } from '../documents/file-names.ts';
 import type {
   Brought,
@@ -173,6 +175,7 @@ export class Parcel {
         ...named,
         content: withCards(content, card => ({
           ...this.#card(card, targets),
+          ...(card.cells && { photos: this.#photos(card.cells, targets) }),
           key: card.key && targets.parts?.get(card.key),
           ...(card.comments && { comments: referInComments(card.comments, targets) }),
         })),
@@ -199,6 +202,14 @@ export class Parcel {
     this.#noteShown(pieces);
     const note = pieces.map(piece => (typeof piece === 'string' ? piece : piece.instead)).join('');
     return { ...card, note, ...(pieces.some(piece => typeof piece !== 'string') && { notePieces: pieces }) };
+  }
+  #photos(cells: Cells, targets: Targets): Record<string, string> {
+    const photos: Record<string, string> = {};
+    for (const [field, value] of Object.entries(cells)) {
+      const target = isFile(value) ? targets.linked(value.address, '') : undefined;
+      if (target !== undefined && 'picture' in target) this.#shown.add((photos[field] = target.picture));
+    }
+    return photos;
   }
   #noteShown(pieces: readonly Piece[]): void {
     for (const piece of pieces)

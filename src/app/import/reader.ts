@@ -128,10 +128,10 @@ export class Reader {
     if (sheets.length === 0) throw new Refusal('empty');
     const folder = [...header.folder, { key: header.path, title: titleOfFile(header.path) }];
     return sheets.map(({ name, csv, flaws }) =>
-      tableOf(
-        withFlaws(sheets.length === 1 ? header : { ...header, title: name, folder }, flaws),
-        rowsOfFile(csv),
-      ),
+      tableOf(withFlaws(sheets.length === 1 ? header : { ...header, title: name, folder }, flaws), {
+        ...rowsOfFile(csv),
+        decimalMark: '.',
+      }),
     );
   }
 

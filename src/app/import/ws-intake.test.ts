@@ -165,7 +165,7 @@ test('an unanswered preview ends when the person goes elsewhere', { tags: 'rest'
   await expect.element(page.getByRole('button', { name: 'Add 2 rows' })).toBeVisible();
   const rows = [['Ana', 'Harbour']];
   const [first, second] = [1, 2].map(() =>
-    previewCells(document.body, { rows, reader: cardReader, guess: cardReader.guess(rows) }),
+    previewCells(document.body, { rows, reader: cardReader(), guess: cardReader().guess(rows) }),
   );
   expect(await first).toBeUndefined();
   location.hash = '#/settings';

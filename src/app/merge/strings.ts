@@ -100,6 +100,12 @@ export const strings = {
         '{isOwn, select, true {You} other {{name}}} set the {field, select, due {due date} done {done mark} archived {archive mark} when {name or time} places {number of places} limit {limit per person} description {description} other {chosen answer}} of “{title}” to this while someone else changed it too. It is now “{now}”.',
         { isOwn, name, field, title, now },
       ),
+    ofField: (isOwn: boolean, name: string, field: string, title: string, now: string): string =>
+      t(
+        'merge.entries.ofField',
+        '{isOwn, select, true {You set “{field}” of “{title}” to this while someone else changed it too.} other {{name} set “{field}” of “{title}” to this while someone else changed it too.}} It is now “{now}”.',
+        { isOwn, name, field, title, now },
+      ),
     yes: t('merge.entries.yes', 'yes'),
     none: t('merge.entries.none', 'none'),
     moved: (title: string): string =>

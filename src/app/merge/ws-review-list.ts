@@ -2,7 +2,7 @@
  * Lists the entries of the Review panel that need a decision: what a merge hid, such as a title that lost to
  * a concurrent one. Entries that only inform (notices) are listed in "What's new" instead.
  */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { LitElement, css, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { assertNever } from '../../base/assert.ts';
@@ -27,6 +27,7 @@ import { restoreDisplaced } from '../tables/restore-cells.ts';
 import { inlineOf } from './formatted.ts';
 import { lostValueOf } from './lost-value.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
+import '../documents/board/ws-photo.ts';
 
 const strings = all.entries;
 
@@ -55,7 +56,8 @@ export function sentenceOf(session: ContentSession, entry: ReviewEntry): string 
     case 'note':
       return strings.note(isOwn, name, title);
     case 'value': {
-      const { field = '', now = '' } = lostValueOf(session, entry) ?? {};
+      const { field = '', fieldName, now = '' } = lostValueOf(session, entry) ?? {};
+      if (fieldName !== undefined) return strings.ofField(isOwn, name, fieldName, title, now);
       return strings.value(isOwn, name, field, title, withLocalDates(now));
     }
     case 'deletion':
@@ -76,7 +78,15 @@ export function sentenceOf(session: ContentSession, entry: ReviewEntry): string 
 
 @customElement('ws-review-list')
 export class WsReviewList extends LitElement {
-  static override styles = [base, styles];
+  static override styles = [
+    base,
+    styles,
+    css`
+      ws-photo {
+        max-width: 160px;
+      }
+    `,
+  ];
 
   @property({ attribute: false }) session!: SpaceSession;
   @property({ attribute: false }) entries: readonly ReviewEntry[] = [];
@@ -166,8 +176,11 @@ export class WsReviewList extends LitElement {
 
   #entry(entry: ReviewEntry): TemplateResult {
     const { type, target } = entry;
-    const { lost: text = entry.text, canRestore = type !== 'rivals' } =
-      lostValueOf(this.session, entry) ?? {};
+    const {
+      lost: text = entry.text,
+      canRestore = type !== 'rivals',
+      photo,
+    } = lostValueOf(this.session, entry) ?? {};
     const unlisted = target.node?.tree === foldersTree ? strings.folder : undefined;
     const location =
       target.documentId === undefined ? strings.space : (unlisted ?? this.titleOf(target.documentId));
@@ -177,6 +190,7 @@ export class WsReviewList extends LitElement {
       <div>
         <p class="place">${location}</p>
         ${type === 'deletion' ? nothing : html`<p class="words"><ins>${type === 'cell' ? inlineOf(text) : withLocalDates(text)}</ins></p>`}
+        ${photo && html`<ws-photo .session=${this.session} .address=${photo.address} name=${photo.name}></ws-photo>`}
         ${this.contents.get(entry.key)?.map(line => html`<p class="words">${line}</p>`)}
         <p class="sum">${sentenceOf(this.session, entry)}</p>
       </div>

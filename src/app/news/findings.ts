@@ -22,7 +22,7 @@ import { decodePerson, type Directory } from '../../workspace/model/people.ts';
 import { directoryOf } from '../people/directory.ts';
 import type { DocumentsSession, ContentSession } from '../session/space-session.ts';
 import { readResult } from '../../workspace/model/date-poll.ts';
-import { registerFields, cardFields } from '../../workspace/model/fields.ts';
+import { isRegisterKey, cardFields } from '../../workspace/model/fields.ts';
 import { readReview } from '../../workspace/model/review.ts';
 import { shownTitle } from '../documents/dates/local-dates.ts';
 import type { TreeOp } from '../../crdt/tree/messages.ts';
@@ -32,6 +32,8 @@ import { readGuests } from '../../services/guest-links/records.ts';
 import { followMoves } from '../../workspace/merge/moved-cards.ts';
 import { describeShown } from '../documents/shown-fields.ts';
 import { withLinksAsLabels } from '../../workspace/text/address.ts';
+import { readFields } from '../../workspace/model/board-fields.ts';
+import { describeCells } from '../documents/board/card-face.ts';
 
 export interface NewsEntry {
   /** The same whenever the same thing is found. */
@@ -193,12 +195,18 @@ export class Finder {
 
   /** Someone changed a field of a card that is assigned to this person. */
   #cardChange(op: TreeOp, found: Omit<NewsEntry, 'id' | 'type' | 'text'>): NewsEntry[] {
-    if (op.type !== 'set' || !registerFields.has(op.key)) return [];
+    if (op.type !== 'set' || !isRegisterKey(op.key)) return [];
     const key = keyOf(op.node);
     const card = this.#card(found.documentId, key);
     if (card?.isMine !== true) return [];
+    const { document } = this.#session.valuesOf(found.documentId);
     const text = [
       card.title,
+      ...describeCells(
+        card,
+        readFields(document).filter(field => field.key === op.key),
+        'whole',
+      ),
       ...describeShown<Card>(cardFields, { ...card, note: '', tags: [], people: [], comments: [] }),
     ].join(' · ');
     return [{ ...found, key, id: keyOf(op.id), type: 'changed', text }];

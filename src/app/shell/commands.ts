@@ -65,6 +65,15 @@ const table = [
     ...(kind === 'page' ? { former: 'N' } : {}),
   })),
   {
+    id: 'new-table',
+    label: strings.newTable,
+    section: 'new',
+    icon: 'table',
+    menu: 'new',
+    short: strings.newTableShort,
+    also: strings.newTableKeywords,
+  },
+  {
     id: 'import',
     label: strings.import,
     section: 'new',
@@ -133,6 +142,8 @@ const table = [
     short: strings.duplicateShort,
     also: strings.duplicateKeywords,
   },
+  { id: 'export-table', label: strings.exportTable, section: 'document', icon: 'table' },
+  { id: 'convert-table', label: strings.convertTable, section: 'document', icon: 'table' },
   {
     id: 'move-up',
     label: strings.moveUp,

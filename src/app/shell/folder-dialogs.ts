@@ -18,6 +18,7 @@ import { addDocument } from '../../workspace/model/catalogue.ts';
 import { documentHref } from '../session/route.ts';
 import type { DocumentsSession } from '../session/space-session.ts';
 import { strings } from './folder-strings.ts';
+import { strings as commandStrings } from './command-strings.ts';
 
 async function askNewFolder(catalogue: ValuesSession, parent?: OpId): Promise<void> {
   const form = await askFor(
@@ -67,18 +68,20 @@ async function askNewHere(session: DocumentsSession, folder: Folder): Promise<vo
     html`<label
       >${strings.kind}<select name="kind">
         ${documentKinds.map(kind => html`<option value=${kind} ?selected=${kind === documentKinds[0]}>${kinds[kind].name}</option>`)}
+        <option value="table">${commandStrings.newTableShort}</option>
         <option>${strings.folder}</option>
       </select></label
     >`,
   );
   if (form === undefined) return;
-  const kind = documentKinds.find(one => one === form.get('kind'));
+  const variant = form.get('kind') === 'table' ? 'table' : undefined;
+  const kind = variant ? 'board' : documentKinds.find(one => one === form.get('kind'));
   if (kind === undefined) {
     await askNewFolder(session.catalogue, folder.id);
     return;
   }
   const documentId = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
-  (await kinds[kind].content()).begin(session.valuesOf(documentId));
+  (await kinds[kind].content()).begin(session.valuesOf(documentId), variant);
   session.catalogue.transact(catalogue => {
     addDocument(catalogue, documentId, kind, '');
     moveInto(catalogue, documentId, folder.id);

@@ -5,6 +5,7 @@
  */
 import type { DocumentId } from '../../base/ids.ts';
 import type { DocumentKind } from '../../base/document-kinds.ts';
+import type { Variant } from '../documents/kind.ts';
 import type { Template } from '../documents/templates.ts';
 import type { DocumentsController } from '../documents/documents-controller.ts';
 import type { PanelsController } from './panels-controller.ts';
@@ -81,9 +82,11 @@ export class NavigationController {
   /** Called when the next document has the focus. */
   #arrived: (() => void) | undefined;
 
-  create(kind: DocumentKind): void {
+  create(kind: DocumentKind, variant?: Variant): void {
     const arrival = this.#expect();
-    void holdTyping(this.#documents.create(kind).then(isCreated => (isCreated ? arrival : undefined)));
+    void holdTyping(
+      this.#documents.create(kind, variant).then(isCreated => (isCreated ? arrival : undefined)),
+    );
     void this.#panels.showRail(false);
   }
   /** Resolves when the next document has the focus. */

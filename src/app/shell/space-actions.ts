@@ -34,6 +34,10 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
       ? () => documents.move(document.documentId, step)
       : undefined;
   const page = parts.page();
+  const onTable = (action: 'exportTable' | 'convertTable') =>
+    page === null || page.isRead
+      ? undefined
+      : () => void load.pageTable().then(actions => page.view && actions[action](page.view));
   const exportIt = ({ documentId }: ListedDocument): void => {
     // The dialog exports the shown document.
     documents.open(documentId);
@@ -41,6 +45,8 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
   };
   const writing: CommandActions = {
     ...Object.fromEntries(documentKinds.map(kind => [`new-${kind}`, () => navigation.create(kind)])),
+    'new-table': () => navigation.create('board', 'table'),
+    'convert-table': onTable('convertTable'),
     import: () => void holdTyping(load.beside()).then(() => rail().chooseFiles()),
     'import-folder': () => void holdTyping(load.beside()).then(() => rail().chooseFolder()),
     read: page === null ? undefined : () => void page.read(),
@@ -58,6 +64,7 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
     // In the reading view, the browser's own search is used.
     find: page === null || page.isRead ? undefined : () => void page.find(),
     'copy-markdown': page === null || page.isRead ? undefined : () => page.copyMarkdown(),
+    'export-table': onTable('exportTable'),
     export: document && (() => exportIt(document)),
     share: () => void panels.showShare(),
     people: () => void panels.showPeople(!panels.people),

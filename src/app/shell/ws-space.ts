@@ -94,6 +94,7 @@ export class WsSpace extends LitElement {
     watchKeyboard(this);
     keepOffTypedLine(this, () => this.renderRoot.querySelector('.status:not(:empty)'));
     this.addEventListener('commands-pressed', () => void holdTyping(this.#runCommand('palette')));
+    this.addEventListener('export-requested', () => void holdTyping(this.#runCommand('export')));
   }
 
   /** The editor, when a page is shown. */

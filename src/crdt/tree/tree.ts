@@ -87,6 +87,11 @@ export class Tree {
     return this.#existing(node).entries?.get(key)?.id;
   }
 
+  /** @internal The last write of each key of `node`, removals included, in no order. */
+  entriesOf(node: OpId): ReadonlyMap<string, Entry> | undefined {
+    return this.#find(node)?.entries;
+  }
+
   /** The values of `node` by key, keys sorted. */
   values(node: OpId): ReadonlyMap<string, Value> {
     const entries = [...(this.#existing(node).entries ?? [])].sort(([a], [b]) => (a < b ? -1 : 1));

@@ -25,6 +25,7 @@ const cardsOf = (program: Program) =>
   first(program, 'board')
     .toJSON()
     .columns.flatMap(({ cards }) => cards);
+const fieldsOf = (program: Program) => first(program, 'board').toJSON().fields;
 const pagesOf = ({ workspace }: Program) =>
   workspace.list().flatMap(({ kind, id }) => (kind === 'page' ? workspace.open(kind, id) : []));
 const catalogueOf = ({ space: { runtime } }: Program) =>
@@ -86,6 +87,26 @@ const editsByKind = {
       ),
     deleteCard: (program, one) =>
       on(one(cardsOf(program)), ({ id }) => first(program, 'board').deleteCard(id)),
+    addBoardField: (program, _, word) => {
+      const board = first(program, 'board');
+      const field = board.addField(word(), { type: 'choice', choices: [word()] });
+      for (const { id } of cardsOf(program).slice(-2)) board.updateCard(id, { values: { [field]: word() } });
+    },
+    editCardCell: (program, one, word) =>
+      on(one(cardsOf(program)), ({ id }) =>
+        on(one(fieldsOf(program)), field =>
+          first(program, 'board').updateCard(id, { values: { [field.id]: word() } }),
+        ),
+      ),
+    deleteBoardField: (program, one) =>
+      on(one(fieldsOf(program)), ({ id }) => first(program, 'board').deleteField(id)),
+    restoreBoardField: (program, one) =>
+      program.space.runtime.documents
+        .valuesOf(first(program, 'board').id as DocumentId)
+        .transact(document => {
+          const tree = document.tree('fields');
+          on(one(tree.children('trash')), node => tree.move(node, { parent: 'root', index: 0 }));
+        }),
     restoreCard: (program, one) =>
       program.space.runtime.documents
         .valuesOf(first(program, 'board').id as DocumentId)
@@ -218,7 +239,14 @@ export function shownBy(program: Program): string {
   const documents = workspace
     .list()
     .map(({ kind, id }) => (kind === 'unknown' ? '' : workspace.open(kind, id).toMarkdown()));
-  const cards = workspace.list().some(({ kind }) => kind === 'board') ? cardsOf(program) : [];
+  const hasBoard = workspace.list().some(({ kind }) => kind === 'board');
+  const [cards, fields] = hasBoard ? [cardsOf(program), fieldsOf(program)] : [[], []];
   const comments = cards.map(({ comments: some }) => some.map(({ text }) => text));
-  return JSON.stringify([space.page.toString(), documents, comments, data(program).toJSON()]);
+  return JSON.stringify([
+    space.page.toString(),
+    documents,
+    comments,
+    fields.map(({ name, choices }) => [name, choices]),
+    data(program).toJSON(),
+  ]);
 }

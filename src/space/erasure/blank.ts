@@ -44,6 +44,7 @@ import { isCurrentFactOf } from './described.ts';
 import { keptCharacters, keptValue, shownText } from './kept-values.ts';
 import { authorOf, seedOf } from '../values/seeds.ts';
 import { blankValue } from '../../crdt/document/blank.ts';
+import { keysOfDeletedFields } from './deleted-fields.ts';
 
 const isValue = ({ value }: MVSetOp): boolean =>
   value !== null && isNoDeletion((value as readonly Value[])[3] as string | undefined);
@@ -72,6 +73,7 @@ export class Blanker {
   readonly #document: Document;
   readonly #yjs: ReadonlyMap<string, Value>;
   readonly #isCurrentFact: (fact: Value) => boolean;
+  readonly #deletedFields: ReadonlySet<string>;
   readonly #copies: readonly DescribedPath[];
   /**
    * Only a base blanks what is hidden and could show again: the trash, lost writes, replaced values. Two other devices
@@ -104,6 +106,7 @@ export class Blanker {
     this.#yjs = blankYjs(document);
     this.#erasesKeys = kind === undefined;
     this.#isBase = isBase;
+    this.#deletedFields = kind === 'board' ? keysOfDeletedFields(document) : new Set();
     this.#copies = pathsOf(kind).filter(({ role }) => role === 'copy');
     this.#isCurrentFact = isCurrentFactOf(document, !isBase);
     for (const { container, ops } of isBase ? [] : editsOf([...known, ...lacking]))
@@ -239,7 +242,8 @@ export class Blanker {
     const { value, ...removal } = op;
     const outlivesNode = !this.#erasesKeys && describeNodeKey(op.key).outlivesNode === true;
     const isKnown = !isGone && tree.parentOf(op.node) !== undefined;
-    const isErased = !isKnown || (this.#isBase && !outlivesNode && tree.isDeleted(op.node));
+    const isDeleted = (): boolean => this.#deletedFields.has(op.key) || tree.isDeleted(op.node);
+    const isErased = !isKnown || (this.#isBase && !outlivesNode && isDeleted());
     const shown = isErased ? undefined : tree.get(op.node, op.key);
     if (shown === undefined && this.#erasesKeys && (this.#isBase || isGone))
       return { ...removal, key: erasedNameOf(op.key) };

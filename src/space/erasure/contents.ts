@@ -16,6 +16,7 @@ import { updatesMap } from '../yjs/names.ts';
 import { isReplaced } from '../values/slots.ts';
 import { cellOf } from '../values/cells.ts';
 import { keptValue, shownText } from './kept-values.ts';
+import { keysOfDeletedFields } from './deleted-fields.ts';
 
 export const isSame = (a: Value | undefined, b: Value | undefined): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && valueKey(a) === valueKey(b));
@@ -41,10 +42,15 @@ function shownBy(leaf: unknown, container?: Container): unknown {
       ? leaf.length
       : leaf.toArray();
   if (leaf instanceof ORSet || leaf instanceof ClearableMVRegister) return leaf.values();
-  if (leaf instanceof Tree) return [...leaf.walk('root')].map(({ id, depth }) => [depth, ...leaf.values(id)]);
   const cell = leaf instanceof ClearableRegister ? cellOf(container) : undefined;
   return container && cell && [cell, ...(cell.rivals ?? [])].map(one => keptValue(container, one));
 }
+
+const shownByTree = (tree: Tree, hiddenKeys: ReadonlySet<string>): unknown =>
+  Array.from(tree.walk('root'), ({ id, depth }) => [
+    depth,
+    ...[...tree.values(id)].filter(([key]) => !hiddenKeys.has(key)),
+  ]);
 
 /** Leaves out what a program has replaced, what lies under an erased name, and maps whose keys an erasure replaces. */
 function* shownIn(document: Document, map: Container): Iterable<unknown> {
@@ -52,7 +58,10 @@ function* shownIn(document: Document, map: Container): Iterable<unknown> {
     const { key } = child.id;
     if (!child.present || isErasedName(key) || key === keys['former-slugs'] || isReplaced(child)) continue;
     if (child.kind === undefined) yield* shownIn(document, child);
-    else yield shownBy(child.leaf(document.context), child);
+    else {
+      const leaf = child.leaf(document.context);
+      yield leaf instanceof Tree ? shownByTree(leaf, keysOfDeletedFields(document)) : shownBy(leaf, child);
+    }
   }
 }
 

@@ -1,4 +1,4 @@
-/** Deleting a page or a card leaves its attached files in the list, since it can be restored (ERASE22, READER3). */
+/** Deleting a page, a card or a field leaves its attached files in the list, since it can be restored (ERASE22, READER3). */
 import { keys } from '../../base/stored-keys.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { catalogueIdOf, type DocumentId, type SpaceId } from '../../base/ids.ts';
@@ -6,6 +6,7 @@ import type { ErasurePort } from '../../replica/erasure-port.ts';
 import { fileListIdOf } from '../files/list-id.ts';
 import { noteIdOf } from '../../replica/documents/note-id.ts';
 import { idsIn, mentionedIn, mentionsIn, treesOf } from './contents.ts';
+import { deletedCellsOf } from './deleted-fields.ts';
 
 /** The listed files that something in the trash links to, and nothing else does. `mentionsOf` may cache. */
 export function filesOfTrash(
@@ -34,7 +35,8 @@ export function filesOfTrash(
   const isInTrash = (id: DocumentId): boolean => removed.has(id.slice(0, 16)) || notes.has(id);
   // A note is a value of its node until somebody edits it.
   const storedNotes = nodes.flatMap(({ note }) => (typeof note === 'string' ? mentionedIn(note) : []));
-  const deleted = new Set([...ids.filter(isInTrash).flatMap(id => mentionsOf(id)), ...storedNotes]);
+  const cells = ids.flatMap(id => mentionedIn(JSON.stringify(deletedCellsOf(documents.document(id)))));
+  const deleted = new Set([...ids.filter(isInTrash).flatMap(id => mentionsOf(id)), ...storedNotes, ...cells]);
   const kept = new Set(ids.flatMap(id => (isInTrash(id) ? [] : mentionsOf(id))));
   const isIn = (mentions: Set<string>, file: string): boolean =>
     mentions.has(file.slice(0, 32)) && mentions.has(file.slice(32));

@@ -17,18 +17,18 @@ import { Tree } from '../../crdt/tree/tree.ts';
 import type { Documents } from '../../replica/documents/documents.ts';
 import { containerAt, erasedNameOf } from '../../replica/documents/erased-names.ts';
 import { hashOf, noteIdOf } from '../../replica/documents/note-id.ts';
-import type { Described } from './described.ts';
+import { keysOfDeletedFields } from './deleted-fields.ts';
+import { containersAt, type Described } from './described.ts';
 import { editsOf } from './offer.ts';
 import { documentChange, type Change } from './operations.ts';
 import { redo } from './redo.ts';
+import { cellKeyOf } from '../../base/cell-keys.ts';
 
 const treeAt = (document: Document, id: ContainerId): Tree | undefined =>
   [containerAt(document, id)?.loadedLeaf].find(leaf => leaf instanceof Tree);
 
-function entriesOf(tree: Tree | undefined, { replicaId, counter }: OpId): ReadonlyMap<string, Entry> {
-  const agent = tree?.slots.known(replicaId);
-  return (agent && tree?.nodes.get(agent, counter)?.entries) ?? new Map();
-}
+const entriesOf = (tree: Tree | undefined, node: OpId): ReadonlyMap<string, Entry> =>
+  tree?.entriesOf(node) ?? new Map();
 
 /** A node's `set` that loses to a later one whose key has been erased must not win under the real key. */
 export function withErasedNodeKeys(merged: Documents, change: Change): Change {
@@ -82,35 +82,57 @@ interface Sides {
 
 /** `trashed`: the trash of the new generation without what is carried. */
 export function revive(sides: Sides, trashed: readonly Trashed[]): void {
-  const { before, merged, space, stamped } = sides;
-  for (const { id, container, node } of trashed) {
-    const is = container.loadedLeaf as Tree;
-    if (is.isDeleted(node)) continue;
-    const facts = before.document(id).map(keys.notes).gSet(opKey(node));
-    for (const [key, { value, stamp, id: write }] of entriesOf(
-      treeAt(before.document(id), container.id),
-      node,
-    )) {
-      const entries = entriesOf(is, node);
-      const blank = entries.get(key) ?? entries.get(erasedNameOf(key));
-      if (value === undefined || !blank || blank.value !== undefined || compareOpIds(blank.id, write) !== 0)
-        continue;
-      // The note's text has this copy already, and may have lost a part of it.
-      if (key === keys.note && typeof value === 'string' && facts.has(hashOf(value))) continue;
-      // With its old stamp, it wins and loses against the same writes as before.
-      stamped({ ...stamp, logical: stamp.logical + Number(entries.has(key)) }, () =>
-        merged.transact(
-          id,
-          document =>
-            void document.edit(
-              container,
-              () => is.localSet(node, key, value),
-              () => [],
-            ),
-        ),
-      );
-    }
-    if (space.kindOf(id) !== undefined) reviveBelongings(sides, { id, container, node });
+  const { merged, space } = sides;
+  for (const one of trashed) {
+    const { id, container, node } = one;
+    const tree = container.loadedLeaf as Tree;
+    if (tree.isDeleted(node)) continue;
+    const isBoard = space.kindOf(id) === 'board';
+    const deletedFields = isBoard ? keysOfDeletedFields(merged.document(id)) : undefined;
+    reviveValues(sides, one, key => deletedFields?.has(key) !== true);
+    const fieldId = isBoard ? tree.get(node, keys.fieldId) : undefined;
+    if (typeof fieldId === 'string') reviveCells(sides, id, cellKeyOf(fieldId));
+    if (space.kindOf(id) !== undefined) reviveBelongings(sides, one);
+  }
+}
+
+/** Of a field that is back, on every card. */
+function reviveCells(sides: Sides, id: DocumentId, cellKey: string): void {
+  for (const container of containersAt(sides.merged.document(id), [keys.board]))
+    for (const { id: node } of container.loadedLeaf instanceof Tree ? [...container.loadedLeaf.walk()] : [])
+      reviveValues(sides, { id, container, node }, key => key === cellKey);
+}
+
+function reviveValues(
+  { before, merged, stamped }: Sides,
+  { id, container, node }: Trashed,
+  isWanted: (key: string) => boolean,
+): void {
+  const is = container.loadedLeaf as Tree;
+  const isMerged = (note: string): boolean =>
+    before.document(id).map(keys.notes).gSet(opKey(node)).has(hashOf(note));
+  for (const [key, { value, stamp, id: write }] of entriesOf(
+    treeAt(before.document(id), container.id),
+    node,
+  )) {
+    if (value === undefined || !isWanted(key)) continue;
+    const entries = entriesOf(is, node);
+    const blank = entries.get(key) ?? entries.get(erasedNameOf(key));
+    if (!blank || blank.value !== undefined || compareOpIds(blank.id, write) !== 0) continue;
+    // The note's text has this copy already, and may have lost a part of it.
+    if (key === keys.note && typeof value === 'string' && isMerged(value)) continue;
+    // With its old stamp, it wins and loses against the same writes as before.
+    stamped({ ...stamp, logical: stamp.logical + Number(entries.has(key)) }, () =>
+      merged.transact(
+        id,
+        document =>
+          void document.edit(
+            container,
+            () => is.localSet(node, key, value),
+            () => [],
+          ),
+      ),
+    );
   }
 }
 

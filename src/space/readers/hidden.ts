@@ -36,6 +36,7 @@ import { isReplaced } from '../values/slots.ts';
 import { hiddenName } from './omissions.ts';
 import { keptValue, shownText, unmergedCellOf } from '../erasure/kept-values.ts';
 import { authorOf } from '../values/seeds.ts';
+import { keysOfDeletedFields } from '../erasure/deleted-fields.ts';
 
 /** Deleted content that a writer can bring back. */
 export interface Hidden {
@@ -72,6 +73,7 @@ export function findHidden(space: Described, id: DocumentId, filesOfTrash: reado
   const hidden = [
     ...marksIn(documents.text(id), ''),
     ...hiddenInMap(document, document.containers, kind === undefined),
+    ...(kind === 'board' ? cellsOfDeletedFields(document) : []),
     ...[...ofDeletedNodes(document, kind), ...files, ...undescribed].map(one => dropped(document, one)),
     ...[...titles, ...settledIn(space, id)].map(one => ({
       name: nameOf(one),
@@ -222,6 +224,19 @@ function* hiddenInMap(document: Document, container: Container, isProgram: boole
 function deletedFilesIn(list: Document, filesOfTrash: readonly string[]): Container[] {
   const deleted = new Set([...list.map(keys.deleted).keys(), ...filesOfTrash]);
   return containersAt(list, ['*', '*']).filter(({ id }) => deleted.has(id.key.split('/')[0] ?? ''));
+}
+
+/** One for each field, whatever the number of cards. */
+function cellsOfDeletedFields(document: Document): Hidden[] {
+  return containersAt(document, [keys.board]).flatMap(container =>
+    Array.from(keysOfDeletedFields(document), key => {
+      const tree = container.leaf(document.context);
+      const hide = (): void => {
+        for (const card of tree instanceof Tree ? tree.nodes.all() : []) card.entries?.delete(key);
+      };
+      return { name: nameOf(container, key), content: '', hide };
+    }),
+  );
 }
 
 /** The values of nodes in the trash, and the keys that a program has removed from other nodes. */

@@ -12,7 +12,7 @@ export interface BrowserStore {
   /** The owner with which it is deleted. */
   readonly scope: 'device' | 'space' | 'document';
   /** Set if it can hold erased text. `log`: the erasure's own transaction deletes that. */
-  readonly quotes?: 'log' | 'undo' | 'news' | 'drafts';
+  readonly quotes?: 'log' | 'undo' | 'news' | 'drafts' | 'filters';
 }
 
 export const browserStores: readonly BrowserStore[] = [
@@ -27,6 +27,7 @@ export const browserStores: readonly BrowserStore[] = [
   { kind: 'localStorage', prefix: 'peerloom/draft/', scope: 'document', quotes: 'drafts' },
   { kind: 'localStorage', prefix: 'peerloom/apart/', scope: 'space' },
   { kind: 'localStorage', prefix: 'peerloom/news/', scope: 'space', quotes: 'news' },
+  { kind: 'localStorage', prefix: 'peerloom/view/', scope: 'space', quotes: 'filters' },
   { kind: 'sessionStorage', prefix: 'peerloom/undo/', scope: 'space', quotes: 'undo' },
   { kind: 'sessionStorage', prefix: 'peerloom/seen/', scope: 'space' },
   { kind: 'sessionStorage', prefix: 'peerloom/off/', scope: 'space' },
@@ -38,6 +39,7 @@ export const browserStores: readonly BrowserStore[] = [
     'peerloom/edit/',
     'peerloom/erased/',
     'peerloom/folders/',
+    'peerloom/layout/',
     'peerloom/lock-sent/',
     'peerloom/pinned/',
     'peerloom/searched/',

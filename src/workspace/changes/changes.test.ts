@@ -7,6 +7,7 @@ import { itemOf } from '../../guests/members/items.ts';
 import { readShownSlots, readRequests } from '../../services/bookings/booking-sheet.ts';
 import { addSlotNode, addRequest } from '../../services/bookings/sheet-edits.ts';
 import { closingKey, sharedQuestionKey } from '../../services/bookings/sign-up.ts';
+import type { Document } from '../../crdt/document/document.ts';
 import { opKey } from '../../crdt/context.ts';
 import { cancelFor, answerFor, bookFor, type Entry } from '../../guests/members/on-behalf.ts';
 import { joinWaitingList, readWaiters } from '../../services/bookings/waiting-list.ts';
@@ -29,6 +30,8 @@ import { addComment, readComments } from '../model/card-comments.ts';
 import { addUndoRecord } from './undo-records.ts';
 import { changesBetween } from '../../replica/documents/changes-between.ts';
 import { Directory } from '../model/people.ts';
+import { cellKeyOf } from '../../base/cell-keys.ts';
+import { addField, changeField, isBuiltIn, readFields } from '../model/board-fields.ts';
 
 const page = idOf(10);
 const board = idOf(11);
@@ -517,5 +520,38 @@ story(
     await undoKim(sinceMs);
     expect(shown()).toEqual(['Gran,Uncle', '', '', '']);
     expect(await undoKim(sinceMs)).toEqual([]);
+  },
+);
+
+story(
+  '[WHO5] cells and fields are undone, but a new field stays once others have filled it in',
+  [],
+  async members => {
+    const { teacher, kim, pause, undoKim } = members;
+    const edit = async (who: typeof kim, change: (document: Document) => unknown) => {
+      sessionOf(who)
+        .valuesOf(board)
+        .transact(document => void change(document));
+      await pause();
+    };
+    const [old, used, unused] = ['a', 'b', 'c'].map(digit => digit.repeat(12)) as [string, string, string];
+    const set = (document: Document, field: string, value: number) =>
+      document.tree(boardTree).set(readBoard(document).columns[0]!.cards[0]!.id, cellKeyOf(field), value);
+    await edit(teacher, document => {
+      addCard(document, addColumn(document, 'Open'), 'Nets');
+      addField(document, { id: old, name: 'Count', type: 'number' });
+      set(document, old, 1);
+    });
+    await edit(kim, document => {
+      for (const id of [used, unused]) addField(document, { id, name: id, type: 'number' });
+      set(document, old, 2);
+      changeField(old, { name: 'Spoilt', type: 'date' })(document);
+    });
+    await edit(teacher, document => set(document, used, 3));
+    await undoKim(0);
+    const { document } = sessionOf(teacher).valuesOf(board);
+    const fields = readFields(document).filter(field => !isBuiltIn(field));
+    expect(fields.map(({ name, type }) => `${name} ${type}`)).toEqual(['Count number', `${used} number`]);
+    expect(readBoard(document).columns[0]?.cards[0]?.cells).toEqual({ [old]: 1, [used]: 3 });
   },
 );

@@ -34,6 +34,7 @@ import { TreeReplay } from './tree-replay.ts';
 import { readUndoRecords, type UndoFacts, type UndoRequest } from './undo-records.ts';
 import { isSame } from './value-history.ts';
 import { ListReplay, RegisterReplay, type SetReplay, type Write } from './value-replays.ts';
+import { fieldAt, fieldsTree } from '../model/board-fields.ts';
 
 export type Effect =
   | NodeStep['effect']
@@ -125,7 +126,7 @@ class Planner {
     for (const { documentId, subject, path, replay: value } of replay.values) {
       if (value instanceof RegisterReplay && path[2] === 'kind' && value.value === undefined)
         this.#creators.set(subject, value.firstAuthor);
-      if (value instanceof TreeReplay && path.length === 1)
+      if (value instanceof TreeReplay && path.length === 1 && path[0] !== fieldsTree)
         this.#trees.set(documentId, this.#planTree(documentId, path[0] ?? '', value));
     }
   }
@@ -135,9 +136,23 @@ class Planner {
       by: this.#by,
       hasChoices: isChoiceTree(name),
       isBoard: name === boardTree,
-      noteUsedAt: node =>
+      usedOutsideAt: node =>
         name === boardTree ? (this.#replay.usedAt.get(noteIdOf(documentId, node)) ?? -1) : -1,
       isElsewhere: id => this.#movedCards.isElsewhere({ documentId, id }),
+    });
+  }
+
+  /** A new field stays if others have filled it in. */
+  #planFields(documentId: DocumentId, replay: TreeReplay): TreePlan {
+    const document = this.#replica.document(documentId);
+    const tree = document.tree(fieldsTree);
+    const cells = this.#replay.trees.get(documentId)?.cellsUsedAt;
+    return new TreePlan(replay, tree, {
+      by: this.#by,
+      hasChoices: false,
+      isBoard: false,
+      usedOutsideAt: node => cells?.get((tree.spotOf(node) && fieldAt(document, node)?.key) ?? '') ?? -1,
+      isElsewhere: () => false,
     });
   }
 
@@ -257,8 +272,11 @@ class Planner {
 
   #ofValue(value: ReplayedValue): ValueStep[] {
     const { documentId, path, replay } = value;
-    if (replay instanceof TreeReplay)
-      return path.length === 1 ? (this.#trees.get(documentId)?.steps() ?? []) : [];
+    if (replay instanceof TreeReplay) {
+      const plan =
+        path[0] === fieldsTree ? this.#planFields(documentId, replay) : this.#trees.get(documentId);
+      return path.length === 1 ? (plan?.steps() ?? []) : [];
+    }
     const document = this.#replica.document(documentId);
     const map = path.slice(0, -1).reduce((outer, name) => outer.map(name), document.root);
     const key = path.at(-1) ?? '';

@@ -17,6 +17,7 @@ import type { Span } from './unseen-spans.ts';
 import { pageChangesOf, type PageChange } from './pages/page-changes.ts';
 import type { Stretch } from './pages/states.ts';
 import type { Value } from '../../crdt/value.ts';
+import { isCellKey } from '../../base/cell-keys.ts';
 
 /** What the person wrote while apart stands before the unseen batches, and may have deleted the same words. */
 const ownBatchesMax = 2048;
@@ -26,8 +27,8 @@ export type Authored = Pick<Moment, 'replicaId' | 'wallMs'>;
 export interface Fact extends Authored, Omit<SingleChange, 'subject'> {
   /** The card, column, answer or slot that it is about. */
   readonly key: string | undefined;
-  /** Of a renaming, if it is known. */
-  readonly formerTitle?: Value | undefined;
+  /** Of a renaming or a changed cell, if it is known. */
+  readonly formerValue?: Value | undefined;
 }
 
 function factsIn(batch: Batch, { replica }: LogReader, layout: SpaceLayout, documentId: DocumentId): Fact[] {
@@ -91,26 +92,31 @@ export async function readFacts(
   return netOf(facts);
 }
 
-const titleSetBy = ({ detail }: Fact): Value | undefined =>
-  detail?.type === 'set' && detail.field === 'title' ? detail.value : undefined;
+/** Names the title or the cell that a fact sets. */
+const placeSetBy = ({ detail }: Fact): string | undefined =>
+  detail?.type === 'set' && (detail.field === 'title' || isCellKey(detail.field))
+    ? `${detail.key} ${detail.field}`
+    : undefined;
 
-/** Adds to each renaming the title that was last seen. Only for these is the document's older history read. */
-export async function withFormerTitles(
+/** Adds to each new title or cell the value that was last seen. Only for these is the document's older history read. */
+export async function withFormerValues(
   reader: LogReader,
   layout: SpaceLayout,
   documentId: DocumentId,
   spans: readonly Span[],
   facts: readonly Fact[],
 ): Promise<readonly Fact[]> {
-  if (facts.every(fact => titleSetBy(fact) === undefined)) return facts;
-  const titles = new Map<string | undefined, Value>();
+  const values = new Map<string | undefined, Value | undefined>(
+    facts.map(one => [placeSetBy(one), undefined]),
+  );
+  values.delete(undefined);
+  if (values.size === 0) return facts;
   for await (const some of reader.stream(0, unseenIn(reader, spans).from, documentId))
-    for (const fact of some.flatMap(({ batch }) => factsIn(batch, reader, layout, documentId))) {
-      const title = titleSetBy(fact);
-      if (title !== undefined) titles.set(fact.key, title);
-    }
+    for (const fact of some.flatMap(({ batch }) => factsIn(batch, reader, layout, documentId)))
+      if (fact.detail?.type === 'set' && values.has(placeSetBy(fact)))
+        values.set(placeSetBy(fact), fact.detail.value);
   return facts.map(fact =>
-    titleSetBy(fact) === undefined ? fact : { ...fact, formerTitle: titles.get(fact.key) },
+    values.has(placeSetBy(fact)) ? { ...fact, formerValue: values.get(placeSetBy(fact)) } : fact,
   );
 }
 

@@ -29,6 +29,7 @@ import type { SpaceLayout, Subject } from './space-layout.ts';
 import { TextReplay } from './text-replay.ts';
 import { TreeReplay } from './tree-replay.ts';
 import { ListReplay, RegisterReplay, SetReplay } from './value-replays.ts';
+import { fieldsTree } from '../model/board-fields.ts';
 
 interface Located {
   readonly documentId: DocumentId;
@@ -67,7 +68,8 @@ export class LogReplay {
   /** Says which transactions were refused, and what they name after a fork. */
   readonly #scratch: Documents;
   readonly #all = new Map<string, ReplayedValue>();
-  readonly #trees = new Map<DocumentId, TreeReplay>();
+  /** By document: the tree of its items. */
+  readonly trees = new Map<DocumentId, TreeReplay>();
   /** By poll or sheet: those of its `termKeys` that have undone edits. */
   readonly #terms = new Map<Subject, Set<RegisterReplay>>();
   /** By sheet, then by the id of a booking request that stands: the key of its slot. */
@@ -185,7 +187,7 @@ export class LogReplay {
     if (!isUndone(origin) && isUse(path, ops, meaning, isUndone(signed)))
       this.#markUsed(located, ops, origin.time);
     for (const node of this.#agreedBy(located, ops, origin, signed)) {
-      this.#trees.get(documentId)?.noteAgreement(node, origin.time);
+      this.trees.get(documentId)?.noteAgreement(node, origin.time);
       for (const { history } of this.#terms.get(subject) ?? []) history.noteAgreement();
     }
     const Replay = replayClasses.get(container.kind);
@@ -198,7 +200,7 @@ export class LogReplay {
     if (isUndone(origin)) this.values.add(value);
     if (isUndone(origin) && replay instanceof RegisterReplay && termKeys.has(path.at(-1) ?? ''))
       this.#terms.set(subject, (this.#terms.get(subject) ?? new Set<RegisterReplay>()).add(replay));
-    if (replay instanceof TreeReplay) this.#trees.set(documentId, replay);
+    if (replay instanceof TreeReplay && path[0] !== fieldsTree) this.trees.set(documentId, replay);
     for (const op of ops)
       if (replay instanceof RegisterReplay) replay.replay(op as MVSetOp, origin, kind === carriedSection);
       else if (replay instanceof SetReplay) replay.replay(op as ORSetOp, origin);
@@ -233,7 +235,7 @@ export class LogReplay {
   /** Tags and comments name their node in the path, and votes and folders in the value. */
   #markUsed({ documentId, path, subject }: Located, ops: EditEntry['ops'], time: number): void {
     this.usedAt.set(subject, time);
-    for (const name of [...path, ...stringsIn(ops)]) this.#trees.get(documentId)?.markUsed(name, time);
+    for (const name of [...path, ...stringsIn(ops)]) this.trees.get(documentId)?.markUsed(name, time);
   }
 
   /** The keys of the answers or slots that someone who is not undone votes for or asks for with this edit. */

@@ -30,8 +30,8 @@ export interface TreeContext {
   readonly hasChoices: boolean;
   /** Its nodes are columns and cards, of which only those in one parent can be the same. */
   readonly isBoard: boolean;
-  /** When someone else last wrote in a node's note; -1 if nobody has. */
-  readonly noteUsedAt: (node: OpId) => number;
+  /** When someone else last wrote in a card's note, or in a field's cells; -1 if nobody has. */
+  readonly usedOutsideAt: (node: OpId) => number;
   /** Whether a deleted card lives on as its copy on another board. */
   readonly isElsewhere: (node: OpId) => boolean;
 }
@@ -101,7 +101,7 @@ export class TreePlan {
   }
   /** When others last worked on it; -1 if they have not. */
   usedAt(id: OpId): number {
-    return Math.max(this.#replay.usedAt.get(opKey(id)) ?? -1, this.#context.noteUsedAt(id));
+    return Math.max(this.#replay.usedAt.get(opKey(id)) ?? -1, this.#context.usedOutsideAt(id));
   }
   /** When others deleted it, if it stays deleted; otherwise -1. */
   deletedAt(id: OpId): number {

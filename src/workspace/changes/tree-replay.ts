@@ -11,6 +11,7 @@ import { isUndone, type Origin } from './origins.ts';
 import { isDerivedNodeKey } from './personal-edits.ts';
 import { ValueHistory } from './value-history.ts';
 import { scratchContext } from './value-replays.ts';
+import { isCellKey } from '../../base/cell-keys.ts';
 
 /** A node that undone operations created or edited. Times are `Origin.time`. */
 export interface TouchedNode {
@@ -32,7 +33,9 @@ export class TreeReplay {
   readonly undoneMoves = new Set<string>();
   /** By node: when others last worked on it, unless they deleted it afterwards. */
   readonly usedAt = new Map<string, number>();
-  /** The same for when they deleted it, and the titles that they gave nodes. */
+  /** By key of a cell: when others last wrote one. */
+  readonly cellsUsedAt = new Map<string, number>();
+  /** By node: when others deleted it, and the titles that they gave nodes. */
   readonly deletedAt = new Map<string, number>();
   readonly keptTitles: { readonly node: OpId; readonly title: Value | undefined; readonly time: number }[] =
     [];
@@ -56,6 +59,7 @@ export class TreeReplay {
   #replayKept(key: string, op: TreeOp, { role, time }: Origin): void {
     const touched = this.touched.get(key);
     if (op.type === 'set') touched?.keys.get(op.key)?.takeKept();
+    if (op.type === 'set' && isCellKey(op.key)) this.cellsUsedAt.set(op.key, time);
     if (op.type === 'set' && op.key === 'title')
       this.keptTitles.push({ node: op.node, title: op.value, time });
     if (op.type === 'move' && touched !== undefined && touched.creator === undefined)

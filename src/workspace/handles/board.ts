@@ -2,6 +2,9 @@
 import { assert } from '../../base/assert.ts';
 import type { OpId } from '../../crdt/context.ts';
 import { JournalCursor } from '../../crdt/journal.ts';
+import type { TreeChange } from '../../crdt/tree/messages.ts';
+import type { Value } from '../../crdt/value.ts';
+import { isEqual, isObject, shared } from '../../base/sharing.ts';
 import type { DocumentId } from '../../base/ids.ts';
 import { cleanTitle, keyOf } from '../../base/values.ts';
 import {
@@ -26,18 +29,40 @@ import {
   fillCard,
   moveCard,
   moveColumn,
-  readBoard,
+  ownCellsOf,
+  readWholeBoard,
   setCardValue,
   tagsLengthMax,
-  type Board,
+  type WholeBoard,
   type Card,
-  withComments,
 } from '../model/board.ts';
 import { BoardView } from '../model/board-view.ts';
 import { addComment, cardCommentLengthMax, readComments } from '../model/card-comments.ts';
 import { cardValues, isDay, mapCardValues, readCardValues, type CardValueKey } from '../model/card-values.ts';
 import { Note, noteLengthMax } from '../model/notes.ts';
 import type { Directory, StoredPerson } from '../model/people.ts';
+import {
+  addField,
+  changeField,
+  fieldsTree,
+  isBuiltIn,
+  moveField,
+  newFieldId,
+  readFields,
+  storedNameOf,
+  type Field,
+} from '../model/board-fields.ts';
+import { cellAs, decodeCell, encodeCell } from '../model/cells.ts';
+import { trashNode } from '../model/edits.ts';
+import {
+  fieldValueOf,
+  parseFieldOptions,
+  parseFieldValue,
+  snapshotOfField,
+  type FieldOptions,
+  type FieldSnapshot,
+  type FieldValue,
+} from './board-fields.ts';
 import { DocumentHandle, type Item } from './document.ts';
 
 /** The fields of a card that a program can write. */
@@ -52,10 +77,14 @@ export interface CardFields {
   /** The card is finished, so its due date no longer warns. Snapshots always have it. */
   readonly done?: boolean;
   readonly archived: boolean;
+  /** For the board's own fields, by a field's id or name. Null clears one, and those that are left out stay. */
+  readonly values?: Readonly<Record<string, FieldValue | null>>;
 }
 /** A card with its comments, as plain data. */
 export interface CardSnapshot extends CardFields {
   readonly id: string;
+  /** By the id of a field. Empty cells are left out. After a change of type, a value that does not fit is text. */
+  readonly values: Readonly<Record<string, FieldValue>>;
   /** `at` is in ISO 8601, by the author's clock. */
   readonly comments: readonly { readonly name: string; readonly at: string; readonly text: string }[];
 }
@@ -68,9 +97,11 @@ export interface ColumnSnapshot {
 /** A board's contents, as plain data. */
 export interface BoardSnapshot {
   readonly columns: readonly ColumnSnapshot[];
+  /** Its own fields, in their order. */
+  readonly fields: readonly FieldSnapshot[];
 }
 
-/** Columns of cards. Methods take a column or a card by its id, or by its title if that is unique. */
+/** Columns of cards. Methods take a column, a card or a field by its id, or by its title if that is unique. */
 export class BoardHandle extends DocumentHandle<BoardSnapshot> {
   readonly kind = 'board';
   readonly #view = new BoardView<CardSnapshot, ColumnSnapshot>(this.context, this.documentId, {
@@ -78,6 +109,9 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
     column: ({ key, title, cards }) => ({ id: key, title, cards }),
   });
   readonly #textsCursor = new JournalCursor<DocumentId>();
+  readonly #fieldsCursor = new JournalCursor<TreeChange>();
+  #fields: readonly Field[] = [];
+  #fieldSnapshots: readonly FieldSnapshot[] | undefined;
 
   /** Adds it on the right, and returns its id. */
   addColumn(title: string): string {
@@ -96,6 +130,37 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
     this.deleteItem(boardTree, this.#column(column));
   }
 
+  /** Adds a field that every card can have a value for, after the others. Returns its id. */
+  addField(name: string, options: FieldOptions = {}): string {
+    checkText('name', name);
+    const field = { type: 'text', ...parseFieldOptions(options), id: newFieldId(), name } as const;
+    this.transact(document => addField(document, field));
+    return field.id;
+  }
+  /** A change of type keeps every value. `title`, `due`, `done` and `archived` can be renamed, and keep their types. */
+  updateField(field: string, changes: FieldOptions & { readonly name?: string }): void {
+    // `id` is ignored, so that a changed snapshot can be passed back.
+    const parsed = parseFieldOptions(changes, ['name', 'id']);
+    const found = this.#field(field);
+    if (isBuiltIn(found) && (parsed.type ?? found.type) !== found.type)
+      throw new RangeError(`"${storedNameOf(found)}" is built in, and its type stays ${found.type}`);
+    this.transact(changeField(found.id, parsed));
+  }
+  /** `index`: its position among the board's own fields. */
+  moveField(field: string, index: number): void {
+    checkWhole('index', index, 0);
+    const { id } = this.#ownField(field, 'moveField() takes');
+    const others = this.#readFields().filter(one => !isBuiltIn(one) && one.id !== id);
+    this.transact(moveField(id, others[index]?.id));
+  }
+  /** With its values. People can restore it in the app. */
+  deleteField(field: string): void {
+    const { nodes } = this.#ownField(field, 'deleteField() takes');
+    this.transact(document => {
+      for (const node of nodes) trashNode(document.tree(fieldsTree), node, this.context.self);
+    });
+  }
+
   /** Adds it at the end of the column, and returns its id. */
   addCard(column: string, fields: Partial<CardFields> & { readonly title: string }): string {
     checkCard(fields);
@@ -108,10 +173,12 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
       people: people.map(name => this.#person(name)),
       ...readCardValues(key => fields[key]),
     };
+    const cells = this.#parseValues(fields.values);
     return this.transact(document => {
       const id = addCard(document, parent, title);
       assert(id !== undefined, 'the column exists');
       fillCard(document, id, content);
+      for (const [key, value] of cells) setCardValue(id, key, value)(document);
       return keyOf(id);
     });
   }
@@ -121,6 +188,7 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
     checkCard(fields);
     const { title, note, tags, people } = fields;
     const { id, title: storedTitle } = this.#card(card);
+    const cells = this.#parseValues(fields.values, id);
     this.run(() => {
       this.transact(document => {
         if (title !== undefined && cleanTitle(title) !== storedTitle)
@@ -130,11 +198,26 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
           const value = fields[key];
           if (value !== undefined) setCardValue(id, key, value === false ? null : value)(document);
         }
+        for (const [key, value] of cells) setCardValue(id, key, value)(document);
         if (people !== undefined) this.#assign(id, people.map(cleanTitle));
       });
       if (note !== undefined) this.#setNote(id, note);
       const after = cleanTitle(title ?? storedTitle);
       this.context.renamed({ documentId: this.documentId, key: keyOf(id), before: storedTitle, after });
+    });
+  }
+
+  /** As they are stored, without those that `card` shows already. */
+  #parseValues(values: CardFields['values'], card?: OpId): (readonly [key: string, value: Value])[] {
+    if (values === undefined) return [];
+    if (!isObject(values) || Array.isArray(values))
+      throw new TypeError(`values must be an object; got ${JSON.stringify(values)}`);
+    const [tree, directory] = [this.document.tree(boardTree), this.context.directory()];
+    return Object.entries(values).flatMap(([reference, value]) => {
+      const field = this.#ownField(reference, 'values are for');
+      const cell = card && cellAs(field.type, decodeCell(tree.get(card, field.key), directory));
+      if (cell !== undefined && isEqual(fieldValueOf(cell), value)) return [];
+      return [[field.key, encodeCell(parseFieldValue(field, value, name => this.#person(name)))] as const];
     });
   }
 
@@ -177,17 +260,28 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
   }
 
   toMarkdown(): string {
-    return boardAsMarkdown(this.title, withComments(this.document, this.#board(), this.context.directory()));
+    return boardAsMarkdown(this.title, this.#board());
   }
   /** One row for each card. */
   toCSV(): string {
-    return csvOf(boardTables(withComments(this.document, this.#board(), this.context.directory()))[0]);
+    return csvOf(boardTables(this.#board())[0]);
   }
 
   /** @internal */
   protected read(): BoardSnapshot {
     this.#view.textsChanged(this.#textsCursor.take(this.context.texts));
-    return { columns: this.#view.read(this.context.directory()) };
+    const own = this.#readFields().filter(field => !isBuiltIn(field));
+    this.#fieldSnapshots = shared(this.#fieldSnapshots, own.map(snapshotOfField));
+    return { columns: this.#view.read(this.context.directory()), fields: this.#fieldSnapshots };
+  }
+  #readFields(): readonly Field[] {
+    if (this.#fieldsCursor.hasChanged(this.document.tree(fieldsTree).crdt)) {
+      const typesOf = (fields: readonly Field[]): string[] => fields.map(({ id, type }) => id + type).sort();
+      const fields = readFields(this.document);
+      if (!isEqual(typesOf(fields), typesOf(this.#fields))) this.#view.invalidate();
+      this.#fields = fields;
+    }
+    return this.#fields;
   }
   #snapshotOf(card: Card, directory: Directory): CardSnapshot {
     const { id, key, title, note, tags, people } = card;
@@ -199,8 +293,11 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
       people: people.map(({ name }) => name),
       ...(mapCardValues(
         'key',
-        ({ property, type }) => card[property] ?? (type === 'day' ? null : false),
+        ({ property, type }) => card[property] ?? (type === 'date' ? null : false),
       ) as Pick<CardFields, CardValueKey>),
+      values: Object.fromEntries(
+        ownCellsOf(card, this.#fields).map(([field, cell]) => [field.id, fieldValueOf(cell)]),
+      ),
       comments:
         card.commentCount === undefined
           ? []
@@ -212,8 +309,8 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
     };
   }
 
-  #board(): Board {
-    return readBoard(this.document, {
+  #board(): WholeBoard {
+    return readWholeBoard(this.document, {
       directory: this.context.directory(),
       noteOf: card => this.#note(card).read(),
     });
@@ -228,6 +325,23 @@ export class BoardHandle extends DocumentHandle<BoardSnapshot> {
       .everyone()
       .filter(person => comparableTitle(person.name) === wanted);
     return member !== undefined && namesake === undefined ? member : { name, colour: 1 };
+  }
+  /** A built-in field gives way to one of the board's own that has its name. */
+  #field(reference: string): Field {
+    const fields = this.#readFields();
+    const isShadowed = (field: Field): boolean =>
+      isBuiltIn(field) && fields.some(one => !isBuiltIn(one) && one.name === storedNameOf(field));
+    const named = fields.map(field => ({
+      field,
+      key: field.id,
+      title: isShadowed(field) ? field.id : storedNameOf(field),
+    }));
+    return pick('field', named, reference).field;
+  }
+  #ownField(reference: string, rule: string): Field {
+    const field = this.#field(reference);
+    if (isBuiltIn(field)) throw new RangeError(`${rule} a board's own fields; "${reference}" is built in`);
+    return field;
   }
   #column(reference: string): Item {
     return this.#pick('column', reference);
@@ -259,6 +373,7 @@ function checkCard(fields: Partial<CardFields>): void {
     'tags',
     'people',
     ...cardValues.map(({ key }) => key),
+    'values',
     'id',
     'comments',
   ]);
@@ -271,7 +386,7 @@ function checkCard(fields: Partial<CardFields>): void {
   for (const { key, type } of cardValues) {
     const value = fields[key];
     if (value === undefined) continue;
-    if (type === 'flag') checkOneOf(key, value, [true, false]);
+    if (type === 'checkbox') checkOneOf(key, value, [true, false]);
     else if (value !== null && !(isDay(value) && isCalendarDay(value)))
       throw new RangeError(`${key} must be a day such as 2027-01-02, or null; got ${JSON.stringify(value)}`);
   }

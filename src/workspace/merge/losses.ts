@@ -23,7 +23,9 @@ import {
   type Origin,
   type RegisterWrite,
 } from '../../replica/documents/concurrent-edits.ts';
-import { registerFields } from '../model/fields.ts';
+import { isRegisterKey, registerFields } from '../model/fields.ts';
+import { isCellKey } from '../../base/cell-keys.ts';
+import { fieldAt, fieldsTree } from '../model/board-fields.ts';
 
 export interface LogContext {
   readonly catalogueId: DocumentId;
@@ -47,7 +49,7 @@ interface Deletion extends Origin {
 /** One section of a batch (its operations on one document) that is not a deletion. */
 interface Work extends Origin {
   readonly documentId: DocumentId;
-  /** Every name in it that could be the key of a node. */
+  /** Every name in it that could be the key of a node, or of a field's cells. */
   readonly keys: Set<string>;
 }
 
@@ -102,6 +104,8 @@ function swallowed(deletion: Deletion, work: Map<string, Work[]>, context: LogCo
   if (node !== undefined && tree?.spotOf(node.id) === undefined) return [];
   const nodes = node && tree ? [node.id, ...[...tree.walk(node.id)].map(inner => inner.id)] : [];
   const keys = new Set(nodes.flatMap(one => [keyOf(one), noteIdOf(documentId, one)]));
+  const field = node?.tree === fieldsTree ? fieldAt(context.document(documentId), node.id) : undefined;
+  if (field !== undefined) keys.add(field.key);
   const hidden = concurrent.find(one => node === undefined || [...one.keys].some(key => keys.has(key)));
   if (hidden === undefined) return [];
   const author = context.deviceOf(hidden.replicaId);
@@ -143,10 +147,11 @@ class Edits {
       if (op.type !== 'set' && typeof op.parent !== 'string') keys.add(keyOf(op.parent));
       if (op.type === 'create') continue;
       keys.add(keyOf(op.node));
+      if (op.type === 'set' && isCellKey(op.key)) keys.add(op.key);
       const target = { documentId, node: { tree: container.key, id: op.node } };
       if (op.type === 'move') {
         if (op.parent === 'trash') this.deletions.push({ ...work, id: op.id, target });
-      } else if (registerFields.has(op.key)) {
+      } else if (isRegisterKey(op.key)) {
         const title = op.key === 'when' ? setOf(op.node, 'title')?.value : null;
         this.#write(target, 'value', work, op, JSON.stringify([op.key, op.value, title]), op.key);
       } else if (op.key === 'title' || op.key === 'note')

@@ -6,7 +6,7 @@ import { storedTitle } from '../model/stored-title.ts';
 import { targetKey, type ReviewEntry } from '../model/review.ts';
 import type { MergeSession } from './session.ts';
 import { isPartOf } from '../model/is-part-of.ts';
-import { readLostValue } from './lost-value.ts';
+import { isLostText, readLostValue } from './lost-value.ts';
 
 type Session = Pick<MergeSession, 'catalogue' | 'valuesOf' | 'pageOf' | 'subscribeDocuments'>;
 
@@ -33,6 +33,7 @@ export function openEntries(session: Session, entries: readonly ReviewEntry[]): 
 function covers(other: ReviewEntry, entry: ReviewEntry, isEarlier: boolean): boolean {
   if (['notice', 'late-edit', 'cell', 'rivals'].includes(entry.type)) return false;
   if (other.text === entry.text) return isEarlier;
+  if (entry.type === 'value' && !isLostText(entry)) return false;
   const isSameAuthor =
     entry.author === undefined || other.author === undefined || entry.author === other.author;
   return isSameAuthor && entry.type !== 'shortened-title' && isPartOf(entry.text, other.text);

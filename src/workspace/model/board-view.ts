@@ -52,6 +52,11 @@ export class BoardView<CardItem, ColumnItem> {
     }
   }
 
+  /** For a shape that depends on something else, such as the board's fields. */
+  invalidate(): void {
+    this.#view.invalidateAll();
+  }
+
   /** Frozen. Cards and columns that have not changed are the same objects. */
   read(directory: Directory): readonly ColumnItem[] {
     const { document } = this.#session.valuesOf(this.#documentId);

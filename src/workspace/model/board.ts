@@ -6,7 +6,8 @@
  * (adding wins).
  *
  * Deleting moves a node to the trash, so the cards of a deleted column go with it, unless someone moved them
- * out at the same time. A card's note is a text of its own (`notes.ts`).
+ * out at the same time. A card's note is a text of its own (`notes.ts`). Its other values are those of
+ * its node, one for each of the board's fields (`board-fields.ts`).
  */
 import type { StoredKey } from '../../base/stored-keys.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -17,12 +18,27 @@ import { Directory, encodePerson, personIn, type StoredPerson } from './people.t
 import { isLive, moveNode, setMember, together, type Edit, setValue } from './edits.ts';
 import { noteLengthMax } from './notes.ts';
 import { cardCommentsMap, readComments, type CardComment } from './card-comments.ts';
-import { cardValueEntries, readCardValues, type CardValueKey, type CardValues } from './card-values.ts';
+import { cardValueEntries, cardValues, readCardValues, type CardValues } from './card-values.ts';
+import { cellKeyOf, fieldIdIn } from '../../base/cell-keys.ts';
+import {
+  addField,
+  fieldsTree,
+  isBuiltIn,
+  isFieldId,
+  isTable,
+  markAsTable,
+  readFields,
+  titleFieldId,
+  type Field,
+} from './board-fields.ts';
+import { cellAs, decodeCell, encodeCell, type Cell, type CellValue } from './cells.ts';
 
 export const boardTree = 'board' satisfies StoredKey<'board'>;
 /** All tags of a card, as one line with commas. */
 export const tagsLengthMax = 2000;
 export const defaultColumns = ['To do', 'Doing', 'Done'] as const;
+
+export type Cells = Readonly<Record<string, CellValue>>;
 
 export interface Card extends CardValues {
   readonly id: OpId;
@@ -32,8 +48,10 @@ export interface Card extends CardValues {
   readonly note: string;
   readonly tags: readonly string[];
   readonly people: readonly StoredPerson[];
+  /** By the id of one of the board's own fields, which may be deleted. */
+  readonly cells?: Cells;
   readonly commentCount?: number;
-  /** Only after `withComments`. */
+  /** Only after `readWholeBoard`. */
   readonly comments?: readonly CardComment[];
 }
 
@@ -46,6 +64,12 @@ export interface Column {
 
 export interface Board {
   readonly columns: readonly Column[];
+}
+
+/** All that an export needs. */
+export interface WholeBoard extends Board {
+  readonly fields: readonly Field[];
+  readonly isTable: boolean;
 }
 
 /** What a card refers to outside the board's document. */
@@ -62,8 +86,10 @@ export function cardReader(document: Document, context?: BoardContext): (id: OpI
   const [tagsOf, peopleOf] = [setsIn(document, 'tags'), setsIn(document, 'people')];
   const [notes, comments] = [document.map('notes'), document.map(cardCommentsMap)];
   const directory = context?.directory ?? new Directory();
+  const hasFields = document.root.has(fieldsTree);
   return id => {
     const key = keyOf(id);
+    const cells = hasFields ? readCells(document, id, directory) : undefined;
     return {
       id,
       key,
@@ -75,10 +101,36 @@ export function cardReader(document: Document, context?: BoardContext): (id: OpI
         .filter(({ name }) => name !== '')
         .filter((one, at, all) => all.findIndex(other => isSamePerson(one, other, directory)) === at),
       ...readCardValues(name => tree.get(id, name)),
+      ...(cells && { cells }),
       ...(comments.has(key) && { commentCount: comments.list(key).length }),
     };
   };
 }
+
+function readCells(document: Document, card: OpId, directory: Directory): Cells | undefined {
+  let cells: Record<string, CellValue> | undefined;
+  for (const [key, entry] of nodes(document).crdt.entriesOf(card) ?? []) {
+    const id = fieldIdIn(key);
+    const value = isFieldId(id) ? decodeCell(entry.value, directory) : undefined;
+    if (id !== undefined && value !== undefined) (cells ??= {})[id] = value;
+  }
+  return cells;
+}
+
+/** What a card has for any field, built in or not. */
+export function valueIn(card: Card, field: Field): CellValue | undefined {
+  if (field.id === titleFieldId) return card.title || undefined;
+  const builtIn = cardValues.find(({ key }) => key === field.id);
+  const value = builtIn ? card[builtIn.property] : card.cells?.[field.id];
+  return value === false ? undefined : value;
+}
+
+/** The board's own fields for which the card has a value, in their order. */
+export const ownCellsOf = (card: Card, fields: readonly Field[]): (readonly [Field, Cell])[] =>
+  fields.flatMap(field => {
+    const cell = isBuiltIn(field) ? undefined : cellAs(field.type, card.cells?.[field.id]);
+    return cell ? [[field, cell] as const] : [];
+  });
 
 export const isSamePerson = (a: StoredPerson, b: StoredPerson, directory: Directory): boolean =>
   a.deviceId !== undefined && b.deviceId !== undefined
@@ -110,6 +162,13 @@ export function beginBoard(document: Document, titles: readonly string[]): void 
   titles.forEach(title => void addColumn(document, title));
 }
 
+/** A board that opens as a table. Its title has a node from the start, so that concurrent names for it meet in Review. */
+export function beginTable(document: Document, columns: readonly string[]): void {
+  markAsTable(document);
+  beginBoard(document, columns);
+  addField(document, { id: titleFieldId, name: '', type: 'text' });
+}
+
 export function addColumn(document: Document, title: string): OpId {
   const tree = nodes(document);
   return tree.create({ parent: 'root', index: tree.countIn('root') }, { title: cleanTitle(title) });
@@ -128,8 +187,8 @@ export const moveCard = (card: OpId, column: OpId, index: number): Edit =>
 export const moveColumn = (column: OpId, index: number): Edit =>
   moveNode(boardTree, column, { parent: 'root', index });
 
-/** Null clears it. */
-export const setCardValue = (id: OpId, key: CardValueKey, value: Value): Edit =>
+/** `key`: that of a field. Null clears it. */
+export const setCardValue = (id: OpId, key: string, value: Value): Edit =>
   setValue({ tree: boardTree, id }, key, value);
 
 /**
@@ -146,6 +205,25 @@ export function fillCard(
   if (note !== '') nodes(document).set(id, 'note', note.slice(0, noteLengthMax));
   changeTags(id, [], tags)(document);
   for (const person of people) document.map('people').orSet(keyOf(id)).add(encodePerson(person));
+}
+
+/** Gives a new card its cells. `ids`: as `adoptFields` returns them. The cells of other fields are left out. */
+export function fillCells(
+  document: Document,
+  card: OpId,
+  cells: Cells | undefined,
+  ids: ReadonlyMap<string, string>,
+): void {
+  for (const [given, value] of Object.entries(cells ?? {})) {
+    const id = ids.get(given);
+    if (id !== undefined) nodes(document).set(card, cellKeyOf(id), encodeCell(value));
+  }
+}
+
+/** The tags in a line with commas. An imported tag, among `stored`, may have a comma in it. */
+export function tagsIn(line: string, stored: readonly string[]): string[] {
+  const whole = stored.filter(tag => tag.includes(',') && line.includes(tag));
+  return [...whole, ...whole.reduce((rest, tag) => rest.replace(tag, ''), line).split(',')];
 }
 
 /** Applies only the difference between two lists, so what others add meanwhile stays. */
@@ -174,10 +252,15 @@ export function assign(card: OpId, person: StoredPerson, isAssigned: boolean, di
     )(document);
 }
 
-/** Each card gets its `comments`, for export and search. */
-export const withComments = (document: Document, { columns }: Board, directory: Directory): Board => ({
-  columns: columns.map(column => ({
+/** With its fields and each card's `comments`, for export and search. */
+export const readWholeBoard = (document: Document, context: BoardContext): WholeBoard => ({
+  fields: readFields(document),
+  isTable: isTable(document),
+  columns: readBoard(document, context).columns.map(column => ({
     ...column,
-    cards: column.cards.map(card => ({ ...card, comments: readComments(document, card.id, directory) })),
+    cards: column.cards.map(card => ({
+      ...card,
+      comments: readComments(document, card.id, context.directory),
+    })),
   })),
 });

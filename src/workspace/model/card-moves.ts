@@ -9,13 +9,14 @@ import type { OpId } from '../../crdt/context.ts';
 import type { Document } from '../../crdt/document/document.ts';
 import type { Value } from '../../crdt/value.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
-import { addCard, addColumn, boardTree, cardReader, fillCard } from './board.ts';
+import { addCard, addColumn, boardTree, cardReader, fillCard, fillCells } from './board.ts';
 import { addComment, readComments } from './card-comments.ts';
 import { cardValueEntries } from './card-values.ts';
 import { isLive, nodeOf, trashNode } from './edits.ts';
 import { Note, noteLengthMax } from './notes.ts';
 import { Directory, type PersonRef } from './people.ts';
 import type { NoteSession, NoteText } from './session.ts';
+import { adoptFields, comparableName, readFields } from './board-fields.ts';
 
 type Session = NoteSession<NoteText>;
 
@@ -44,6 +45,11 @@ export function contentOf(session: Session, { documentId, id }: CardRef) {
   const note = new Note(session, documentId, boardTree, id).read();
   const comments = readComments(document, id, new Directory());
   const { title, tags, people, due, isArchived } = card;
+  const fields = readFields(document).filter(({ id: field }) => card.cells?.[field] !== undefined);
+  // By name, since the copy's fields may have other ids and another order.
+  const cells = fields.map(({ name, key }) =>
+    JSON.stringify([comparableName(name), document.tree(boardTree).get(id, key)]),
+  );
   const content = [
     title,
     note,
@@ -56,16 +62,18 @@ export function contentOf(session: Session, { documentId, id }: CardRef) {
     ...cardValueEntries(card)
       .filter(([key]) => key !== 'due' && key !== 'archived')
       .map(([key, value]) => (value === true ? key : [key, value])),
+    ...cells.sort(),
   ];
   return {
     ...card,
     note,
     comments,
+    fields,
     hash: toHex(nobleCrypto.sha256(utf8(JSON.stringify(content))).subarray(0, 8)),
   };
 }
 
-/** Into the column of the same name, or else the first. Undefined if the card is gone. */
+/** Into the column of the same name, or else the first. It brings the fields that the board lacks. Undefined if the card is gone. */
 export function moveCardToBoard(
   session: Session,
   from: CardRef,
@@ -86,7 +94,9 @@ export function moveCardToBoard(
       columns[0] ??
       addColumn(document, typeof columnTitle === 'string' ? columnTitle : '');
     id = addCard(document, column, content.title);
-    if (id !== undefined) fillCard(document, id, content);
+    if (id === undefined) return;
+    fillCard(document, id, content);
+    fillCells(document, id, content.cells, adoptFields(document, content.fields));
   });
   const copy = id;
   if (copy === undefined) return undefined;

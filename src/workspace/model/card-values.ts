@@ -1,25 +1,25 @@
 /**
- * The last-writer-wins fields of a card. The reader, JSON, the handle for programs, the importers'
+ * The fields that every board has. The reader, JSON, the handle for programs, the importers'
  * columns, search, export and Review are derived from this table.
  */
 const table = {
   due: {
     property: 'due',
-    type: 'day',
+    type: 'date',
     label: 'Due',
     columnNames:
       /^(?:due(?:[ _-]?(?:date|on|by|at))?|deadline|fällig(?: am|keit(?:sdatum)?)?|frist|(?:date d['’])?échéance|date limite|(?:fecha de )?vencimiento|fecha límite|prazo|scadenza|vervaldatum|срок|期限|期日|截止日期)$/i,
   },
   done: {
     property: 'isDone',
-    type: 'flag',
+    type: 'checkbox',
     label: 'Done',
     columnNames:
       /^(?:done|(?:due )?complete|completed(?:[ _](?:at|on|date))?|finished|erledigt|fertig|terminée?|fait|hecho|completad[ao]|concluído|fatto|voltooid|выполнено|完了|已完成)\??$/i,
   },
   archived: {
     property: 'isArchived',
-    type: 'flag',
+    type: 'checkbox',
     label: 'Archived',
     columnNames:
       /^(?:archived|archiviert|archivée?|archivad[ao]|arquivado|archiviat[ao]|gearchiveerd|в архиве|已归档)$/i,
@@ -33,7 +33,7 @@ export type CardValueKey = keyof Table;
 /** A day, such as `2027-01-02`, is the same in every time zone. A field that is not set is left out. */
 export type CardValues = {
   readonly [Key in CardValueKey as Table[Key]['property']]?:
-    | (Table[Key]['type'] extends 'day' ? string : boolean)
+    | (Table[Key]['type'] extends 'date' ? string : boolean)
     | undefined;
 };
 
@@ -44,7 +44,7 @@ export const isDay = (value: unknown): value is string =>
   typeof value === 'string' && /^\d{4}-\d\d-\d\d$/.test(value) && !Number.isNaN(Date.parse(value));
 
 const isSet = ({ type }: CardValue, value: unknown): value is string | true =>
-  type === 'day' ? isDay(value) : value === true;
+  type === 'date' ? isDay(value) : value === true;
 
 /** An object with an entry for each field, under its `name`. */
 export const mapCardValues = <Name extends 'key' | 'label', Entry>(

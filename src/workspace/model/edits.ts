@@ -11,6 +11,7 @@ import type { Parent, Spot } from '../../crdt/tree/messages.ts';
 import type { Value } from '../../crdt/value.ts';
 import { keyOf } from '../../base/values.ts';
 import { encodePerson, type Directory, type PersonRef } from './people.ts';
+import { isEqual } from '../../base/sharing.ts';
 
 /** Returns undefined if it changed nothing. */
 export type Edit = (document: Document) => Edit | undefined;
@@ -110,12 +111,12 @@ type TreeNode = { readonly tree: string; readonly id: OpId } | undefined;
 export const valueOf = (document: Document, node: TreeNode, key: string): Value =>
   (node ? document.tree(node.tree).get(node.id, key) : document.root.get(key)) ?? null;
 
-/** For strings, numbers and flags; null clears one. `expected`: changes it only if it still is that. */
+/** Null clears it. `expected`: changes it only if it still is that. */
 export const setValue =
   (node: TreeNode, key: string, value: Value, expected?: Value): Edit =>
   document => {
     const before = valueOf(document, node, key);
-    if (before === value || (expected !== undefined && before !== expected)) return undefined;
+    if (isEqual(before, value) || (expected !== undefined && !isEqual(before, expected))) return undefined;
     if (node) document.tree(node.tree).set(node.id, key, value);
     else document.root.set(key, value);
     return setValue(node, key, before, value);

@@ -12,6 +12,7 @@ import {
   type OrSlotValueKey,
   type SlotValues,
 } from '../../services/bookings/slot-values.ts';
+import { isCellKey } from '../../base/cell-keys.ts';
 
 /** By label: the field as text, which is empty if the item has none. */
 export type Fields<Item> = Readonly<Record<string, (item: Item) => string>>;
@@ -94,3 +95,6 @@ export const registerFields: ReadonlySet<string> = new Set([
   ...[...cardValues, ...slotValues].map(({ key }) => key),
   ...otherRegisters,
 ]);
+
+/** One of those, or a card's cell. */
+export const isRegisterKey = (key: string): boolean => registerFields.has(key) || isCellKey(key);

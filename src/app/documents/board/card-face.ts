@@ -1,6 +1,10 @@
 /** Renders the summary on a closed card, and the list of archived cards. */
 import { html, nothing, type TemplateResult } from 'lit';
-import { type Board, type Card, boardTree } from '../../../workspace/model/board.ts';
+import { type Board, type Card, boardTree, ownCellsOf } from '../../../workspace/model/board.ts';
+import type { Field } from '../../../workspace/model/board-fields.ts';
+import { shorten } from '../../../base/shorten.ts';
+import { fieldStrings } from '../field-strings.ts';
+import { cellText, nameOfField } from './cell-text.ts';
 import { strings } from './strings.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { cleanTitle } from '../../../base/values.ts';
@@ -35,9 +39,20 @@ export function dueOf(document: Document, { id, due, isDone = false }: Card): Fa
     : { label: strings.due(day, false), tone: '' };
 }
 
-/** Its due date, and how many comments it has. */
-export const factsOf = (document: Document, card: Card): Fact[] =>
+/** `Name: value` for each of the board's own fields that the card has a value for. */
+export const describeCells = (card: Card, fields: readonly Field[], form?: 'whole'): string[] =>
+  ownCellsOf(card, fields).map(([field, cell]) =>
+    cell.value === true
+      ? nameOfField(field)
+      : fieldStrings.labelled(nameOfField(field), cellText(field.type, cell, form)),
+  );
+
+const factLengthMax = 32;
+
+/** Its cells, its due date, and how many comments it has. */
+export const factsOf = (document: Document, card: Card, fields: readonly Field[]): Fact[] =>
   [
+    describeCells(card, fields).map(text => ({ label: shorten(text, factLengthMax), tone: '' })),
     dueOf(document, card) ?? [],
     card.commentCount ? { label: strings.comments(card.commentCount), tone: '' } : [],
   ].flat();

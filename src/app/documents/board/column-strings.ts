@@ -6,3 +6,6 @@ export const firstColumns = [
   t('board.firstColumns.doing', 'Doing'),
   t('board.firstColumns.done', 'Done'),
 ] as const;
+
+/** The one column of a new table. */
+export const tableColumn = t('board.tableColumn', 'Rows');

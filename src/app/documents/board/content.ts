@@ -11,9 +11,12 @@ import {
   beginBoard,
   fillCard,
   readBoard,
-  type Board,
+  beginTable,
+  fillCells,
+  ownCellsOf,
+  type WholeBoard,
   type Card,
-  withComments,
+  readWholeBoard,
   isSamePerson,
 } from '../../../workspace/model/board.ts';
 import { directoryOf, selfOf } from '../../people/directory.ts';
@@ -22,10 +25,16 @@ import { boardAsMarkdown, boardTables } from '../../../workspace/export/board-ex
 import { cardFields, searchable } from '../../../workspace/model/fields.ts';
 import { cardValueEntries } from '../../../workspace/model/card-values.ts';
 import { dueOf } from './card-face.ts';
-import type { DayShift, Upcoming } from '../kind.ts';
+import type { DayShift, Upcoming, Variant } from '../kind.ts';
 import { unticked } from '../../../workspace/text/unticked.ts';
-import { firstColumns } from './column-strings.ts';
+import { firstColumns, tableColumn } from './column-strings.ts';
 import { shownFields } from '../shown-fields.ts';
+import type { OpId } from '../../../crdt/context.ts';
+import { adoptFields, markAsTable, type Field } from '../../../workspace/model/board-fields.ts';
+import { textOfCell } from '../../../workspace/model/cells.ts';
+import { groupsOf } from '../in-pieces.ts';
+import { cellText, nameOfField } from './cell-text.ts';
+import { cellsAsJson, fieldAsJson } from './fields-json.ts';
 import { strings } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { addComment } from '../../../workspace/model/card-comments.ts';
@@ -34,33 +43,44 @@ import { withLinksAsLabels } from '../../../workspace/text/address.ts';
 
 export { items } from './items.ts';
 
-function boardOf(session: ContentSession, documentId: DocumentId): Board {
-  const [{ document }, context] = [session.valuesOf(documentId), contextOf(session, documentId)];
-  return withComments(document, readBoard(document, context), context.directory);
+const boardOf = (session: ContentSession, documentId: DocumentId): WholeBoard =>
+  readWholeBoard(session.valuesOf(documentId).document, contextOf(session, documentId));
+
+export function begin(values: ValuesSession, variant?: Variant): void {
+  values.transact(document =>
+    variant === 'table' ? beginTable(document, [tableColumn]) : beginBoard(document, firstColumns),
+  );
 }
 
-export function begin(values: ValuesSession): void {
-  values.transact(document => beginBoard(document, firstColumns));
-}
+/** A field that is built in has a node only if somebody has named, ordered or asked for it. */
+const listedFields = ({ fields }: WholeBoard): Field[] => fields.filter(({ nodes }) => nodes.length > 0);
 
-/** A column at a time: all of it might be more than fits into one edit. */
 export const daysOf = (session: ContentSession, documentId: DocumentId): readonly string[] =>
   boardOf(session, documentId).columns.flatMap(({ cards }) => cards.flatMap(({ due }) => due ?? []));
 
+/** In several transactions: all of it might be more than fits into one. */
 export function copy(session: ContentSession, from: DocumentId, to: DocumentId, shift?: DayShift): void {
+  const [board, values] = [boardOf(session, from), session.valuesOf(to)];
   const comments: Edit[] = [];
-  for (const { title, cards } of boardOf(session, from).columns)
-    session.valuesOf(to).transact(document => {
-      const column = addColumn(document, title);
-      for (const card of cards) {
-        const id = addCard(document, column, card.title);
-        const due = card.due && (shift?.day(card.due) ?? card.due);
-        if (id === undefined) continue;
-        fillCard(document, id, { ...card, due, isDone: false, note: unticked(card.note) });
-        for (const comment of card.comments ?? []) comments.push(addComment(id, comment));
-      }
-    });
-  for (const add of comments) session.valuesOf(to).transact(document => void add(document));
+  let ids = new Map<string, string>();
+  values.transact(document => (ids = adoptFields(document, listedFields(board))));
+  if (board.isTable) values.transact(markAsTable);
+  for (const { title, cards } of board.columns) {
+    let column: OpId | undefined;
+    values.transact(document => (column = addColumn(document, title)));
+    for (const group of groupsOf(cards))
+      values.transact(document => {
+        for (const card of group) {
+          const id = column && addCard(document, column, card.title);
+          const due = card.due && (shift?.day(card.due) ?? card.due);
+          if (id === undefined) continue;
+          fillCard(document, id, { ...card, due, isDone: false, note: unticked(card.note) });
+          fillCells(document, id, card.cells, ids);
+          for (const comment of card.comments ?? []) comments.push(addComment(id, comment));
+        }
+      });
+  }
+  for (const add of comments) values.transact(document => void add(document));
 }
 
 export function asMarkdown(session: ContentSession, documentId: DocumentId, title: string): string {
@@ -77,13 +97,17 @@ export const asPaper = (session: ContentSession, documentId: DocumentId, title: 
     untitled: strings.untitled,
     untitledColumn: strings.untitledColumn,
     factsOf,
+    nameOf: nameOfField,
+    textOf: ({ type }, cell) => cellText(type, cell, 'whole'),
   });
 
 export const asTables = (session: ContentSession, documentId: DocumentId): readonly Table[] =>
   boardTables(boardOf(session, documentId));
 
 export function asJson(session: ContentSession, documentId: DocumentId): Readonly<Record<string, unknown>> {
-  const columns = boardOf(session, documentId).columns.map(column => ({
+  const board = boardOf(session, documentId);
+  const fields = listedFields(board);
+  const columns = board.columns.map(column => ({
     title: column.title,
     cards: column.cards.map(card => ({
       key: card.key,
@@ -92,6 +116,7 @@ export function asJson(session: ContentSession, documentId: DocumentId): Readonl
       tags: card.tags,
       people: card.people.map(({ name }) => name),
       ...Object.fromEntries(cardValueEntries(card)),
+      ...(card.cells && { values: cellsAsJson(card.cells, fields) }),
       ...(card.commentCount !== undefined && {
         comments: card.comments?.map(({ by, wallMs, text }) => ({
           name: by.name,
@@ -101,17 +126,28 @@ export function asJson(session: ContentSession, documentId: DocumentId): Readonl
       }),
     })),
   }));
-  return { columns };
+  return {
+    ...(board.isTable && { table: true }),
+    ...(fields.length > 0 && { fields: fields.map(fieldAsJson) }),
+    columns,
+  };
 }
 
 export function partsOf(session: ContentSession, documentId: DocumentId): Part[] {
-  return boardOf(session, documentId).columns.flatMap(({ key, title, cards }) => [
-    { key, from: 0, text: title },
+  const { columns, fields, isTable } = boardOf(session, documentId);
+  // Without the fields' names, which every card would match. A tick is its field's name.
+  const cellsOf = (card: Card): string[] =>
+    ownCellsOf(card, fields).map(([field, { value }]) =>
+      value === true ? nameOfField(field) : textOfCell(value),
+    );
+  return columns.flatMap(({ key, title, cards }) => [
+    ...(isTable && columns.length === 1 ? [] : [{ key, from: 0, text: title }]),
     ...cards.map(card => ({
       key: card.key,
       from: 0,
       text: [
         card.title,
+        ...cellsOf(card),
         ...searchable<Card>(shownFields(cardFields), { ...card, note: shownText(card.note).text }),
       ]
         .map(withLinksAsLabels)

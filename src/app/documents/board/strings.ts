@@ -5,6 +5,10 @@ import { nameOf } from '../../../ui/names.ts';
 export const strings = {
   boardName: t('board.boardName', 'Name of the board'),
   placeholder: t('board.placeholder', 'Untitled board'),
+  tableName: t('board.tableName', 'Name of the table'),
+  tablePlaceholder: t('board.tablePlaceholder', 'Untitled table'),
+  layout: t('board.layout', 'Show as'),
+  layouts: { table: t('board.layouts.table', 'Table'), board: t('board.layouts.board', 'Board') },
   untitled: t('board.untitled', 'Untitled'),
   untitledColumn: t('board.untitledColumn', 'Untitled column'),
   columnName: t('board.columnName', 'Name of the column'),
@@ -79,8 +83,6 @@ export const strings = {
         : t('board.opened.assign', 'Assign to {name}', { name: nameOf(name) }),
     delete: t('board.opened.delete', 'Delete card'),
     moved: t('board.opened.moved', 'Someone moved this card to another board.'),
-    due: t('board.opened.due', 'Due'),
-    done: t('board.opened.done', 'Done'),
     comments: t('board.opened.comments', 'Comments'),
     comment: t('board.opened.comment', 'Comment'),
     commentLike: t('board.opened.commentLike', 'Write a comment; @name tells someone'),
@@ -96,7 +98,7 @@ export const strings = {
       title: t('board.opened.moveQuestion.title', 'Move to another board'),
       text: t(
         'board.opened.moveQuestion.text',
-        'The card keeps its note, tags, people, due date and comments.',
+        'The card keeps its note, tags, people, fields and comments.',
       ),
       no: t('board.opened.moveQuestion.no', 'Cancel'),
       yes: t('board.opened.moveQuestion.yes', 'Move'),

@@ -1,12 +1,49 @@
 import { css } from 'lit';
 
 export const styles = css`
+  .bar {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px 10px;
+    margin-top: 8px;
+  }
+  .layouts {
+    display: flex;
+    align-self: center;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    color: var(--ink-2);
+    font-size: 14px;
+  }
+  .layouts button {
+    min-height: 30px;
+    padding: 0 14px;
+    border-radius: calc(var(--radius) - 1px);
+  }
+  .layouts [aria-pressed='true'] {
+    background: var(--thread-soft);
+    color: var(--ink);
+    font-weight: 600;
+  }
+  ws-records {
+    flex: 1;
+  }
+  :host([table]) .sheet {
+    max-width: none;
+    padding: 18px 28px 10px;
+  }
+  :host([table]) .sheet.below {
+    padding-block: 0;
+  }
+  :host([table]) .name {
+    --field-size: 28px;
+    line-height: 36px;
+  }
   .filter {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
     gap: 8px;
-    margin: 8px 0 0;
     color: var(--ink-2);
     font-size: 14px;
   }
@@ -239,6 +276,15 @@ export const styles = css`
     margin: 0;
   }
   @media (max-width: 699px) {
+    :host([table]) .sheet {
+      padding: 10px 16px 4px;
+    }
+    :host([table]) .name {
+      --field-size: 22px;
+    }
+    .layouts button {
+      min-height: 44px;
+    }
     .columns {
       padding: 0 16px 16px;
       scroll-snap-type: x proximity;

@@ -1,7 +1,7 @@
 /**
  * A board: columns, and cards that people drag or move by keys from one column to another. A card
  * is a node of a tree (board.ts), so if two people move one at once, there is still one card. For a
- * moment, the card names the other person who moved it.
+ * moment, the card names the other person who moved it. It can also be shown as a table (table/).
  */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, query, state } from 'lit/decorators.js';
@@ -25,10 +25,10 @@ import type { Directory } from '../../../workspace/model/people.ts';
 import type { SpaceSession } from '../../session/space-session.ts';
 import { DocumentScreen } from '../document-screen.ts';
 import { isNoteOf } from '../../../workspace/model/note-ids.ts';
-import { takesLists } from '../takes-lists.ts';
 import {
   addCard,
   addColumn,
+  boardTree,
   moveCard,
   moveColumn,
   type Board,
@@ -36,6 +36,15 @@ import {
   type Column,
 } from '../../../workspace/model/board.ts';
 import { BoardView, modelShape } from '../../../workspace/model/board-view.ts';
+import type { Fact } from '../../../workspace/changes/read-changes.ts';
+import { isTable, readFields, type Field } from '../../../workspace/model/board-fields.ts';
+import { isLive, nodeOf } from '../../../workspace/model/edits.ts';
+import { isEqual } from '../../../base/sharing.ts';
+import { LoadingController } from '../../../ui/loading-controller.ts';
+import { untilLoaded } from '../../chunks.ts';
+import { chooseLayout, chosenLayout, type BoardLayout } from './layout-choice.ts';
+import type { WsRecords } from './table/ws-records.ts';
+import { takesCards } from './takes-cards.ts';
 import { Carrying } from './carrying.ts';
 import { dropIndex } from './drop-index.ts';
 import { CardFilter, indexAmongAll } from './filter.ts';
@@ -56,6 +65,8 @@ const notesEveryMs = 250;
 /** How long a card shows that someone else moved it. */
 const movedMs = 2500;
 
+const loadTable = () => import('./table/ws-records.ts');
+
 @customElement('ws-board')
 export class WsBoard extends DocumentScreen {
   static override styles = [base, hues, documentStyles, styles];
@@ -63,8 +74,15 @@ export class WsBoard extends DocumentScreen {
   protected readonly items = items;
   /** Where a dragged card would go. */
   @state() private drop: { readonly column: string; readonly index: number } | undefined;
-  /** The keys of the cards that others have changed since the person last saw them. */
-  @state() private unseen: ReadonlySet<string> = new Set();
+  /** What others have changed since the person last saw it, and the keys of those cards. */
+  @state() private facts: readonly Fact[] = [];
+  @state() private unseen: ReadonlySet<string | undefined> = new Set();
+  @state() private chosenLayout: BoardLayout | undefined;
+  @query('ws-records') private records!: WsRecords | null;
+  #fields: readonly Field[] = [];
+  /** Counts the changes that the card's dialog must show. */
+  #revision = 0;
+  readonly #loading = new LoadingController(this, ask => untilLoaded('a table', ask));
   @query('ws-card') private cardDialog!: WsCard;
   #view: BoardView<Card, Column> | undefined;
   #all: Board = { columns: [] };
@@ -106,31 +124,66 @@ export class WsBoard extends DocumentScreen {
 
   protected changed(changes: readonly DocumentChange[], author: Profile | undefined): void {
     this.#stale = true;
-    if (author !== undefined) this.#noteMovers(changes, author);
+    if (author !== undefined && this.#layout === 'board') this.#noteMovers(changes, author);
   }
 
-  markUnseen(keys: ReadonlySet<string>): void {
-    if (keys.size !== this.unseen.size || [...keys].some(key => !this.unseen.has(key))) this.unseen = keys;
+  get #layout(): BoardLayout {
+    return this.chosenLayout ?? (isTable(this.editing.values.document) ? 'table' : 'board');
+  }
+
+  markUnseen(facts: readonly Fact[]): void {
+    if (facts.length === this.facts.length && facts.every((fact, at) => fact === this.facts[at])) return;
+    this.facts = facts;
+    this.unseen = new Set(facts.map(({ key }) => key));
   }
 
   /** Scrolls to a card or a column, by its key. An archived card is opened instead. */
   reveal(key: string, opens = false): void {
     this.#filter.set();
     this.performUpdate();
-    const card = this.#all.columns.flatMap(({ cards }) => cards).find(one => one.key === key);
-    if (card !== undefined && (opens || card.isArchived === true)) void this.#openCard(card);
+    const [tree, node] = [this.editing.values.document.tree(boardTree), nodeOf(key)];
+    const isCard = node !== undefined && isLive(tree, node) && tree.spotOf(node)?.parent !== 'root';
+    const isArchived = isCard && tree.get(node, 'archived') === true;
+    if (isArchived || (isCard && opens)) void this.#openCard(key);
+    if (this.#layout === 'table') {
+      if (isCard && !isArchived) this.#revealRow(key);
+      return;
+    }
     const found = this.#find(key);
     found?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
     found?.focus();
+  }
+  #revealRow(key: string): void {
+    const reveal = (): void => {
+      this.records?.reveal(key);
+      this.records?.focus();
+    };
+    if (this.records !== null) reveal();
+    else
+      void customElements
+        .whenDefined('ws-records')
+        .then(() => new Promise(requestAnimationFrame))
+        .then(reveal);
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     super.willUpdate(changed);
     this.#notes.follow(this.session);
+    if (!this.hasUpdated) this.chosenLayout = chosenLayout(this.session.spaceId, this.documentId);
+    if (this.#stale) this.#revision++;
     const { directory } = this.viewer;
-    this.#view ??= new BoardView(this.session, this.documentId, modelShape);
-    if (this.#stale || directory !== this.#directory) this.#all = { columns: this.#view.read(directory) };
-    this.#board = this.#filter.apply(this.#all, directory);
+    // A table reads only the rows that it draws.
+    if (this.#layout === 'table') this.#view = undefined;
+    else {
+      if (this.#stale || this.#view === undefined || directory !== this.#directory) {
+        this.#view ??= new BoardView(this.session, this.documentId, modelShape);
+        this.#all = { columns: this.#view.read(directory) };
+        const fields = readFields(this.editing.values.document);
+        this.#fields = isEqual(fields, this.#fields) ? this.#fields : fields;
+      }
+      this.#board = this.#filter.apply(this.#all, directory);
+    }
+    this.toggleAttribute('table', this.#layout === 'table');
     this.#directory = directory;
     this.#stale = false;
   }
@@ -154,7 +207,7 @@ export class WsBoard extends DocumentScreen {
 
   #key(event: KeyboardEvent, card: Card): void {
     const { key } = event;
-    if (key === 'Enter' || (key === ' ' && this.isReader)) void this.#openCard(card);
+    if (key === 'Enter' || (key === ' ' && this.isReader)) void this.#openCard(card.key);
     else if (key === ' ') this.#carrying.pickUpOrDrop(card);
     else if (key === 'Escape' && this.#carrying.key !== undefined) this.#carrying.putBack();
     else if (key.startsWith('Arrow')) this.#carrying.arrow(key, card);
@@ -165,7 +218,7 @@ export class WsBoard extends DocumentScreen {
 
   async #focusCard(key: string): Promise<void> {
     await this.updateComplete;
-    this.#find(key)?.focus();
+    (this.records ?? this.#find(key))?.focus();
   }
   #find(key: string): HTMLElement | null {
     return this.renderRoot.querySelector<HTMLElement>(`[data-key="${key}"], .heading[data-field$="/${key}"]`);
@@ -228,15 +281,9 @@ export class WsBoard extends DocumentScreen {
 
   // ── Cards and columns ──────────────────────────────────────────────────────────────────────────
 
-  async #openCard(card: Card): Promise<void> {
+  async #openCard(key: string): Promise<void> {
     this.#carrying.letGo();
-    await this.cardDialog.show(card.key);
-  }
-
-  #takesCards({ key }: Column) {
-    return takesLists('board', (list, { addCards }) =>
-      this.editing.addAll(() => addCards(this.editing.values, list, key)),
-    );
+    await this.cardDialog.show(key);
   }
 
   #columnMenu(column: Column, at: number) {
@@ -258,13 +305,23 @@ export class WsBoard extends DocumentScreen {
     const isHeld = this.#carrying.key === card.key;
     const isDragged = this.#dragged?.key === card.key;
     return guard(
-      [card, mover, isHeld, dropHere, isDragged, this.isReader, this.unseen.has(card.key), today()],
+      [
+        card,
+        mover,
+        isHeld,
+        dropHere,
+        isDragged,
+        this.isReader,
+        this.unseen.has(card.key),
+        today(),
+        this.#fields,
+      ],
       () => this.#card(card, mover, isHeld, dropHere),
     );
   }
 
   #card(card: Card, mover: Profile | undefined, isHeld: boolean, dropHere: boolean): TemplateResult {
-    const facts = factsOf(this.editing.values.document, card);
+    const facts = factsOf(this.editing.values.document, card, this.#fields);
     const about = [
       card.title || strings.untitled,
       ...card.tags,
@@ -285,7 +342,7 @@ export class WsBoard extends DocumentScreen {
         aria-roledescription=${strings.card}
         aria-pressed=${this.isReader ? nothing : isHeld ? 'true' : 'false'}
         aria-describedby=${`${this.unseen.has(card.key) ? 'changed' : ''} ${this.isReader ? '' : 'keys'}`.trim() || nothing}
-        @click=${() => void this.#openCard(card)}
+        @click=${() => void this.#openCard(card.key)}
         @keydown=${(event: KeyboardEvent) => this.#key(event, card)}
         @blur=${() => {
           if (!this.#drawing) this.#carrying.letGo();
@@ -327,7 +384,7 @@ export class WsBoard extends DocumentScreen {
     const moved = this.#movers.size === 0 ? [] : cards.map(card => this.#movers.get(card.key));
     const isLast = at === this.#board.columns.length - 1;
     return guard(
-      [column, at, isLast, this.isReader, drop, dragged, held, today(), this.unseen, ...moved],
+      [column, at, isLast, this.isReader, drop, dragged, held, today(), this.unseen, this.#fields, ...moved],
       () => this.#column(column, at, drop, dragged),
     );
   }
@@ -373,7 +430,7 @@ export class WsBoard extends DocumentScreen {
                 label: strings.addCardTo(column.title),
                 className: 'add',
                 placeholder: strings.addCard,
-                pasted: this.#takesCards(column),
+                pasted: takesCards(this.editing, column.key),
               },
               title => {
                 this.editing.add(document => addCard(document, column.id, title));
@@ -384,34 +441,81 @@ export class WsBoard extends DocumentScreen {
     </section>`;
   }
 
-  override render(): TemplateResult {
+  #layoutSwitch(): TemplateResult {
+    const choose = async (layout: BoardLayout): Promise<void> => {
+      if (layout === 'table') await untilLoaded('a table', loadTable);
+      this.chosenLayout = layout;
+      chooseLayout(this.session.spaceId, this.documentId, layout);
+      await new Promise(requestAnimationFrame);
+      this.renderRoot.querySelector<HTMLElement>('.layouts [aria-pressed=true]')?.focus();
+    };
+    return html`<div class="layouts" role="group" aria-label=${strings.layout}>
+      ${(['table', 'board'] as const).map(
+        layout =>
+          html`<button
+            type="button"
+            aria-pressed=${layout === this.#layout ? 'true' : 'false'}
+            @click=${() => void choose(layout)}
+          >
+            ${strings.layouts[layout]}
+          </button>`,
+      )}
+    </div>`;
+  }
+
+  #table(): unknown {
+    return this.#loading.show(
+      loadTable,
+      () =>
+        html`<ws-records
+          .editing=${this.editing}
+          .directory=${this.viewer.directory}
+          .isReader=${this.isReader}
+          .unseen=${this.facts}
+          @row-opened=${({ detail }: CustomEvent<string>) => void this.#openCard(detail)}
+          >${this.#layoutSwitch()}</ws-records
+        >`,
+    );
+  }
+
+  #columns(): TemplateResult {
     const { columns } = this.#board;
-    return html`<div class="sheet">
-        ${this.titleField(strings.boardName, strings.placeholder)}${this.#filter.bar(this.#all, this.viewer.directory)}
-      </div>
-      <div class="columns ${this.#dragged ? 'dragging' : ''}" @touchstart=${this.#touched}>
-        ${repeat(
-          columns,
-          column => column.key,
-          (column, at) => this.#guardedColumn(column, at),
+    return html`<div class="columns ${this.#dragged ? 'dragging' : ''}" @touchstart=${this.#touched}>
+      ${repeat(
+        columns,
+        column => column.key,
+        (column, at) => this.#guardedColumn(column, at),
+      )}
+      <div class="another" title=${strings.addColumn} ?hidden=${this.isReader}>
+        ${draftField(
+          `${this.documentId}/new`,
+          { label: strings.addColumn, className: 'add', placeholder: '+' },
+          title => this.editing.add(document => addColumn(document, title)),
         )}
-        <div class="another" title=${strings.addColumn} ?hidden=${this.isReader}>
-          ${draftField(
-            `${this.documentId}/new`,
-            { label: strings.addColumn, className: 'add', placeholder: '+' },
-            title => this.editing.add(document => addColumn(document, title)),
-          )}
-        </div>
       </div>
+    </div>`;
+  }
+
+  override render(): TemplateResult {
+    const showsTable = this.#layout === 'table';
+    const name = isTable(this.editing.values.document)
+      ? this.titleField(strings.tableName, strings.tablePlaceholder)
+      : this.titleField(strings.boardName, strings.placeholder);
+    return html`<div class="sheet">
+        ${name}
+        ${showsTable ? nothing : html`<div class="bar">${this.#layoutSwitch()}${this.#filter.bar(this.#all, this.viewer.directory)}</div>`}
+      </div>
+      ${showsTable ? this.#table() : this.#columns()}
       <div class="sheet below">
-        ${archivedOf(this.#all, card => void this.#openCard(card))} ${this.deletedItems()}
+        ${showsTable ? nothing : archivedOf(this.#all, card => void this.#openCard(card.key))}
+        ${this.deletedItems()}
       </div>
       <p id="changed" hidden>${changeStrings.changed}</p>
       <p id="keys" hidden>${strings.keys}</p>
       <p class="sr-only" role="status">${this.#carrying.announcement}</p>
       <ws-card
         .editing=${this.editing}
-        .board=${this.#all}
+        .revision=${this.#revision}
         .directory=${this.viewer.directory}
         .isReader=${this.isReader}
         @card-closed=${(event: CustomEvent<string>) => void this.#focusCard(event.detail)}

@@ -30,7 +30,7 @@ export const styles = css`
   .row > span {
     color: var(--ink-3);
   }
-  .row > :is(select, textarea, input, .note),
+  .row > :is(select, textarea, .note),
   .comments textarea {
     width: 100%;
     min-height: 36px;
@@ -122,8 +122,8 @@ export const styles = css`
     outline: 2px solid var(--thread);
     outline-offset: 1px;
   }
-  .row > input {
-    width: 180px;
+  ws-field {
+    margin-top: 12px;
   }
   .comments {
     margin-top: 16px;
@@ -175,17 +175,11 @@ export const styles = css`
     margin: 8px 0 16px;
   }
   @media (pointer: coarse), (max-width: 699px) {
-    .row > :is(select, textarea, input, .note),
+    .row > :is(select, textarea, .note),
     .comments textarea,
     .by button,
     .face {
       min-height: 44px;
     }
-  }
-  .row input.done {
-    flex: none;
-    width: 20px;
-    margin: 0;
-    accent-color: var(--thread);
   }
 `;

@@ -1,8 +1,9 @@
 /** The dialog that shows and edits one card. */
-import { LitElement, html, noChange, nothing, type TemplateResult } from 'lit';
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import { keyed } from 'lit/directives/keyed.js';
+import { repeat } from 'lit/directives/repeat.js';
 import { live } from 'lit/directives/live.js';
 import type { OpId } from '../../../crdt/context.ts';
 import { icons } from '../../../ui/all-icons.ts';
@@ -10,13 +11,13 @@ import { base } from '../../../ui/base.styles.ts';
 import { dialogStyles } from '../../../ui/dialog.styles.ts';
 import { field, type StoredText } from '../../../ui/field.ts';
 import { tell } from '../../../ui/tell.ts';
-import { keyOf } from '../../../base/values.ts';
+import { cleanTitle, keyOf } from '../../../base/values.ts';
 import { chooseFiles, type Attaching } from '../../attachments/entrance.ts';
 import type { PageSession } from '../../session/document-session.ts';
 import { Directory, type StoredPerson } from '../../../workspace/model/people.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { Editing } from '../editing.ts';
-import { nodeOf } from '../../../workspace/model/edits.ts';
+import { isLive, nodeOf, parentKey } from '../../../workspace/model/edits.ts';
 import { Note } from '../../../workspace/model/notes.ts';
 import {
   assign,
@@ -27,9 +28,9 @@ import {
   moveCard,
   setCardValue,
   tagsLengthMax,
-  type Board,
+  tagsIn,
+  valueIn,
   type Card,
-  type Column,
 } from '../../../workspace/model/board.ts';
 import { askToMove, commentsOf, otherBoards } from './card-extras.ts';
 import { strings as all } from './strings.ts';
@@ -39,7 +40,17 @@ import '../../people/ws-avatar.ts';
 import './ws-card-history.ts';
 import { withoutMarks } from './card-face.ts';
 import { nameOf } from '../../../ui/names.ts';
-import { inThisCentury } from '../../../ui/today.ts';
+import {
+  isBuiltIn,
+  isTable,
+  readFields,
+  titleFieldId,
+  type Field,
+} from '../../../workspace/model/board-fields.ts';
+import { contextOf } from './items.ts';
+import { asStored, peopleToChoose } from './people-to-choose.ts';
+import { enterValue, tableFieldOf, type EnteredValue } from './table-field.ts';
+import './ws-field.ts';
 
 const strings = all.opened;
 
@@ -48,27 +59,31 @@ export class WsCard extends LitElement {
   static override styles = [base, dialogStyles, styles];
 
   @property({ attribute: false }) editing!: Editing;
-  @property({ attribute: false }) board: Board = { columns: [] };
+  /** Changes whenever the board does. */
+  @property({ attribute: false }) revision = 0;
   @property({ attribute: false }) directory = new Directory();
   @property({ attribute: false }) isReader = false;
   @state() private key: string | undefined;
   @query('dialog') private dialog!: HTMLDialogElement;
   @query('.title') private titleField!: HTMLElement | null;
 
+  /** What the open card has had a value for. Its control stays when the person empties it. */
+  readonly #used = new Set<string>();
+
   async show(key: string): Promise<void> {
     this.key = key;
+    this.#used.clear();
     await this.updateComplete;
     showModal(this.dialog);
     this.titleField?.focus();
     tell(this, 'card-opened', key);
   }
 
-  get #location(): { card: Card; column: Column } | undefined {
-    for (const column of this.board.columns) {
-      const card = column.cards.find(({ key }) => key === this.key);
-      if (card !== undefined) return { card, column };
-    }
-    return undefined;
+  get #card(): Card | undefined {
+    const { session, documentId, values } = this.editing;
+    const id = nodeOf(this.key);
+    if (id === undefined || !isLive(values.document.tree(boardTree), id)) return undefined;
+    return cardReader(values.document, contextOf(session, documentId, this.directory))(id);
   }
 
   #closed(): void {
@@ -80,14 +95,14 @@ export class WsCard extends LitElement {
   }
 
   override render(): TemplateResult {
-    const location = this.#location;
+    const card = this.#card;
     return html`<dialog
       aria-label=${strings.label}
       data-attaches
       @files-to-attach=${({ detail }: HTMLElementEventMap['files-to-attach']) => this.#attach(detail.files)}
       @close=${() => this.#closed()}
     >
-      ${location === undefined ? this.#gone() : this.#fields(location.card, location.column)}
+      ${card === undefined ? this.#gone() : this.#fields(card)}
     </dialog>`;
   }
 
@@ -114,24 +129,14 @@ export class WsCard extends LitElement {
       </div>`;
   }
 
-  /** The year 2 may be the start of 2027, so the field is not completed until the person leaves it. */
-  #isTypingDue({ due }: Card): boolean {
-    const typed = this.renderRoot.querySelector<HTMLInputElement>('[type=date]:focus')?.value;
-    return typed?.startsWith('00') === true && inThisCentury(typed) === due;
-  }
-
   #tags(card: OpId): StoredText {
     const { editing } = this;
     const stored = () => cardReader(editing.values.document)(card).tags;
-    /** An imported tag may have a comma in it. */
-    const tagsIn = (text: string): string[] => {
-      const whole = stored().filter(tag => tag.includes(',') && text.includes(tag));
-      return [...whole, ...whole.reduce((rest, tag) => rest.replace(tag, ''), text).split(',')];
-    };
     return {
       id: `${editing.documentId}/${keyOf(card)}/tags`,
       read: () => stored().join(', '),
-      write: (text, typing) => editing.apply(changeTags(card, tagsIn(typing.previous), tagsIn(text)), typing),
+      write: (text, typing) =>
+        editing.apply(changeTags(card, tagsIn(typing.previous, stored()), tagsIn(text, stored())), typing),
     };
   }
 
@@ -149,9 +154,53 @@ export class WsCard extends LitElement {
     >`;
   }
 
-  #fields(card: Card, column: Column): TemplateResult {
+  /** Of the built-in fields, a table's card shows those that are used or were asked for. Done is for a due date. */
+  #shows(field: Field, card: Card, isPlain: boolean): boolean {
+    if (field.id === titleFieldId || field.id === 'archived') return false;
+    if (this.#used.has(field.id) || valueIn(card, field) !== undefined) {
+      this.#used.add(field.id);
+      return true;
+    }
+    if (this.isReader) return false;
+    if (!isBuiltIn(field) || field.nodes.length > 0) return true;
+    return field.id === 'due' ? !isPlain : card.due !== undefined && !isPlain;
+  }
+
+  #control(stored: Field, card: OpId): TemplateResult {
+    const { editing, directory } = this;
+    const field = tableFieldOf(editing, stored, directory);
+    return html`<ws-field
+      beside
+      .editing=${editing}
+      .directory=${directory}
+      .field=${field}
+      .value=${field.read(card)}
+      .isReadOnly=${this.isReader}
+      @value-entered=${({ detail }: CustomEvent<EnteredValue>) => enterValue(editing, field, card, detail)}
+    ></ws-field>`;
+  }
+
+  #controls(card: Card, fields: readonly Field[]): unknown {
+    return repeat(
+      fields,
+      ({ id, type }) => `${card.key} ${id} ${type}`,
+      field => this.#control(field, card.id),
+    );
+  }
+
+  #fields(card: Card): TemplateResult {
     const { id } = card;
     const { editing, isReader } = this;
+    const { document } = editing.values;
+    const tree = document.tree(boardTree);
+    const columns = tree.children();
+    const parent = tree.spotOf(id)?.parent;
+    const isPlain = isTable(document);
+    const fields = readFields(document).filter(one => this.#shows(one, card, isPlain));
+    const isHidden = (name: string, isEmpty: boolean): boolean => {
+      if (!isEmpty) this.#used.add(name);
+      return (isReader || isPlain) && !this.#used.has(name);
+    };
     const note = new Note(editing.session, editing.documentId, boardTree, id);
     return html`<div class="head">
         ${field(editing.title(id), {
@@ -165,58 +214,44 @@ export class WsCard extends LitElement {
           ${icons.close}<span class="sr-only">${strings.close}</span>
         </button>
       </div>
-      <label class="row">
+      <label class="row" ?hidden=${isPlain && columns.length === 1}>
         <span>${strings.column}</span>
         <select
           ?disabled=${isReader}
           @change=${(event: Event) => {
-            const to = this.board.columns[(event.currentTarget as HTMLSelectElement).selectedIndex];
-            if (to !== undefined) editing.apply(moveCard(id, to.id, to.cards.length));
+            const to = columns[(event.currentTarget as HTMLSelectElement).selectedIndex];
+            if (to !== undefined) editing.apply(moveCard(id, to, Infinity));
           }}
         >
-          ${this.board.columns.map(
+          ${columns.map(
             one =>
-              html`<option .selected=${live(one.key === column.key)}>${one.title || all.untitled}</option>`,
+              html`<option .selected=${live(parent !== undefined && keyOf(one) === parentKey(parent))}>
+                ${cleanTitle(tree.get(one, 'title')) || all.untitled}
+              </option>`,
           )}
         </select>
       </label>
-      <div class="row" ?hidden=${isReader && card.note === ''}>
+      ${this.#controls(
+        card,
+        fields.filter(({ nodes }) => nodes.length > 0),
+      )}
+      <div class="row" ?hidden=${isHidden('note', card.note === '')}>
         <span>${strings.note}</span>
         ${keyed(note.id, this.#note(note, card))}
       </div>
-      <label class="row" ?hidden=${isReader && card.tags.length === 0}>
+      <label class="row" ?hidden=${isHidden('tags', card.tags.length === 0)}>
         <span>${strings.tags}</span>
         ${field(this.#tags(id), { placeholder: strings.tagsLike, lengthMax: tagsLengthMax, isReadOnly: isReader })}
       </label>
-      <fieldset ?disabled=${isReader} ?hidden=${isReader && card.people.length === 0}>
+      <fieldset ?disabled=${isReader} ?hidden=${isHidden('people', card.people.length === 0)}>
         <legend>${strings.people}</legend>
         <div class="faces">${this.#everyone(card).map(person => this.#face(card, person))}</div>
       </fieldset>
       <ws-adding .session=${editing.session}></ws-adding>
-      <label class="row" ?hidden=${isReader && card.due === undefined}>
-        <span>${strings.due}</span>
-        <input
-          type="date"
-          max="9999-12-31"
-          ?readonly=${isReader}
-          .value=${this.#isTypingDue(card) ? noChange : (card.due ?? '')}
-          @blur=${(event: Event) => ((event.currentTarget as HTMLInputElement).value = card.due ?? '')}
-          @change=${(event: Event) => {
-            const { value, validity } = event.currentTarget as HTMLInputElement;
-            // An incomplete date does not mean that the user wants to clear it.
-            if (validity.valid) editing.apply(setCardValue(id, 'due', inThisCentury(value) || null));
-          }}
-        />
-      </label>
-      <label class="row" ?hidden=${card.due === undefined && card.isDone !== true}
-        ><span>${strings.done}</span>
-        <input
-          class="done"
-          type="checkbox"
-          ?disabled=${isReader}
-          .checked=${live(card.isDone === true)}
-          @change=${() => editing.apply(setCardValue(id, 'done', card.isDone !== true))}
-      /></label>
+      ${this.#controls(
+        card,
+        fields.filter(({ nodes }) => nodes.length === 0),
+      )}
       ${commentsOf(this, editing, id, this.directory, isReader)}
       ${isReader ? nothing : html`<ws-card-history .session=${editing.session} .boardId=${editing.documentId} key=${card.key}></ws-card-history>`}
       <div class="foot" ?hidden=${isReader}>
@@ -257,15 +292,8 @@ export class WsCard extends LitElement {
       </div>`;
   }
 
-  /** This person first, then everyone else who is known here or is on the card. */
   #everyone({ people }: Card): readonly StoredPerson[] {
-    if (this.isReader) return people;
-    const { directory } = this;
-    return [
-      selfOf(this.editing.session),
-      ...directory.everyone().map(one => directory.resolve(one)),
-      ...people,
-    ].filter((one, at, everyone) => everyone.findIndex(other => isSamePerson(one, other, directory)) === at);
+    return this.isReader ? people : peopleToChoose(this.editing.session, this.directory, people);
   }
 
   #face({ id, people }: Card, person: StoredPerson): TemplateResult {
@@ -279,9 +307,7 @@ export class WsCard extends LitElement {
         .checked=${live(people.some(one => isSamePerson(one, person, directory)))}
         @change=${(event: Event) => {
           const { checked } = event.currentTarget as HTMLInputElement;
-          // A namesake's label is in this page's language, so the chosen name is stored.
-          const stored = directory.everyone().find(one => isSamePerson(one, person, directory));
-          editing.apply(assign(id, { ...person, name: stored?.name ?? person.name }, checked, directory));
+          editing.apply(assign(id, asStored(person, directory), checked, directory));
         }}
       />
       <ws-avatar name=${name} colour=${colour}></ws-avatar>${isMe ? strings.me : nameOf(name)}

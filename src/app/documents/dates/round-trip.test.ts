@@ -148,7 +148,7 @@ describe.each(locales)('[DATE1] in %s', locale => {
             expect(startOf(whenOf(recentMs, nowMs))).toBe(recentMs);
           // A card's due date, in a spreadsheet.
           for (const cell of [dayText(day), dateOf(atMs)])
-            expect(cellReader('day', [cell])(cell), cell).toEqual({ value: day, isWhole: true });
+            expect(cellReader('date', [cell])(cell), cell).toEqual({ value: day, isWhole: true });
         }),
         { numRuns: 10 },
       );

@@ -148,7 +148,7 @@ test.each([
   ['Task,Status\nPaint,Doing', true],
 ])('%j becomes cards without a preview: %s', (text, isEvident) => {
   const { rows } = rowsOfFile(text);
-  expect(cardReader.isEvident(rows, cardReader.guess(rows))).toBe(isEvident);
+  expect(cardReader().isEvident(rows, cardReader().guess(rows))).toBe(isEvident);
 });
 
 test('a calendar’s venue follows the name, also where one date of a series has another', () => {

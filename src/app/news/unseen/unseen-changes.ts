@@ -18,7 +18,7 @@ import {
   readAdditions,
   readFacts,
   readPageChanges,
-  withFormerTitles,
+  withFormerValues,
   type Authored,
   type Fact,
 } from '../../../workspace/changes/read-changes.ts';
@@ -141,7 +141,7 @@ export class UnseenChanges {
     const layout = new SpaceLayout(reader.replica, session.spaceId);
     const read = await readFacts(reader, layout, documentId, spans);
     // A reader is shown nothing that was deleted.
-    const facts = session.isReader ? read : await withFormerTitles(reader, layout, documentId, spans, read);
+    const facts = session.isReader ? read : await withFormerValues(reader, layout, documentId, spans, read);
     const others = facts.filter(({ detail }) => detail?.type !== 'text');
     if (others.length === facts.length) return { spans, inText: [], facts };
     if (session.isReader) {

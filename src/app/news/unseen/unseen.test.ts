@@ -10,7 +10,7 @@ import {
   readCardHistory,
   readFacts,
   readPageChanges,
-  withFormerTitles,
+  withFormerValues,
 } from '../../../workspace/changes/read-changes.ts';
 import { SpaceLayout } from '../../../workspace/changes/space-layout.ts';
 import { addCard, addColumn, boardTree, moveCard, setCardValue } from '../../../workspace/model/board.ts';
@@ -187,7 +187,7 @@ test('a board tells what happened to its cards, and a card its history', async (
 
   see(boardId);
   edit(document => document.tree(boardTree).set(card, 'title', 'Masts'));
-  const renamed = await withFormerTitles(reader, layout(), boardId, news().unseenIn(boardId), await facts());
+  const renamed = await withFormerValues(reader, layout(), boardId, news().unseenIn(boardId), await facts());
   expect(renamed.map(fact => factSentence(bo, boardId, fact))).toEqual([
     'The card “Antennas” was renamed to “Masts”',
   ]);

@@ -104,9 +104,7 @@ export class WsUnseen extends LitElement {
 
   protected override updated(): void {
     this.toggleAttribute('shown', this.#changes.length > 0);
-    this.screen()?.markUnseen?.(
-      new Set(this.#changes.flatMap(change => (isInText(change) ? [] : (change.key ?? [])))),
-    );
+    this.screen()?.markUnseen?.(this.#changes.flatMap(change => (isInText(change) ? [] : change)));
     const shown = this.page();
     const inText = this.#changes.filter(isInText);
     if (shown?.page === undefined) return;

@@ -11,6 +11,7 @@ export const CONTENTS = {
     'Working together': [
       'docs/writing.md',
       'docs/editing.md',
+      'docs/records.md',
       'docs/guest-links.md',
       'docs/notifications.md',
       'docs/languages.md',

@@ -179,9 +179,11 @@ test('a cell that changed meanwhile shows its former value, also in the row’s 
   server,
 }) => {
   const ana = await open(browser, server.url, 'Ana');
+  await ana.type('Handbook');
+  const link = await ana.shareLink();
   await importCsv(ana.page, sightings);
   const bo = await (await browser.newContext({ locale: 'en-GB' })).newPage();
-  await bo.goto(await ana.shareLink());
+  await bo.goto(link);
   await bo.getByRole('link', { name: 'Sightings' }).first().click();
   await expect.poll(() => rowsOf(bo)).toHaveLength(6);
   await ana.switchNetwork(false);

@@ -41,6 +41,7 @@ const { values } = parseArgs({
     peers: { type: 'string', default: '5' },
     'per-batch': { type: 'string', default: '1' },
     cards: { type: 'string', default: '1000' },
+    processor: { type: 'boolean', default: false },
     rows: { type: 'string', default: '1000,10000' },
     cpus: { type: 'string' },
     throttle: { type: 'string', default: '1' },
@@ -126,6 +127,7 @@ async function measureRecords(fill: (rowCount: number) => Promise<Records>): Pro
   const sizes = values.rows.split(',').map(size => wholeOption('rows', size));
   for (const size of sizes) {
     const [records, subject] = [await fill(size), `table of ${size} rows`];
+    records.measuresProcessor = values.processor;
     const openingMs = size <= 1000 ? 1000 : 3000;
     for (const [measure, limit, run] of [
       ['open', openingMs, () => records.open()],
@@ -139,7 +141,8 @@ async function measureRecords(fill: (rowCount: number) => Promise<Records>): Pro
       while (figures.length < runs) figures.push(await run());
       say(`${subject}, ${measure}: ${figures.map(ms => ms.toFixed()).join(', ')} ms`);
       const row = rowOf({ subject, measure, library: 'peerloom', unit: 'ms' }, figures, undefined);
-      const target = limit === undefined ? undefined : limitOf(row, limit);
+      const target =
+        limit === undefined ? undefined : limitOf(row, values.processor ? limit / throttleRate : limit);
       rows.push(row);
       if (target !== undefined) targets.push(target);
     }
@@ -149,7 +152,7 @@ async function measureRecords(fill: (rowCount: number) => Promise<Records>): Pro
 }
 
 async function compareEdits(subject: string, large: Records, small: Records): Promise<void> {
-  await small.sort('number 0');
+  for (const records of [large, small]) await records.sort('number 0', 'descending');
   await compare(subject, 'own edit', 1.25, [() => large.edit(), () => small.edit()], '100 rows');
   const [ofLarge, ofSmall] = await Promise.all([large.join(), small.join()]);
   await compare(

@@ -80,7 +80,10 @@ export class Records {
   readonly #page: Page;
   readonly #addresses: Readonly<Record<'page' | 'table', string>>;
   readonly #throttleRate: number;
+  /** In place of the time that passes, and without throttling. */
+  measuresProcessor = false;
   #edited = 0;
+  #sorts = 0;
 
   private constructor(page: Page, pageUrl: string, throttleRate: number) {
     this.#page = page;
@@ -109,7 +112,22 @@ export class Records {
     return this.#page.context().close();
   }
 
+  /** The main thread's processor time during `act`, which other programs on the machine hardly change. */
+  async #threadMs(act: () => Promise<unknown>): Promise<number> {
+    const devTools = await this.#page.context().newCDPSession(this.#page);
+    await devTools.send('Performance.enable');
+    const now = async (): Promise<number> =>
+      (await devTools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ThreadTime')
+        ?.value ?? NaN;
+    const began = await now();
+    await act();
+    const ms = 1000 * ((await now()) - began);
+    await devTools.detach();
+    return ms;
+  }
+
   async #throttled(measure: () => Promise<number>): Promise<number> {
+    if (this.measuresProcessor) return this.#threadMs(measure);
     const end = await throttle(this.#page, this.#throttleRate);
     const ms = await measure();
     await end();
@@ -145,8 +163,8 @@ export class Records {
   }
 
   /** From the click on a control until the new rows are drawn. */
-  #click(role: 'menuitem' | 'button', name: string): Promise<number> {
-    const control = this.#page.getByRole(role, { name, exact: true }).last();
+  async #click(role: 'menuitem' | 'button', name: string): Promise<number> {
+    const control = await this.#page.getByRole(role, { name, exact: true }).last().elementHandle();
     return this.#throttled(() =>
       control.evaluate(async (element: HTMLElement) => {
         const beganMs = performance.now();
@@ -158,9 +176,10 @@ export class Records {
       }),
     );
   }
-  async sort(field: string): Promise<number> {
+  /** By default the other way round than last time, so that all rows change. */
+  async sort(field: string, order = this.#sorts++ % 2 === 0 ? 'ascending' : 'descending'): Promise<number> {
     await this.#page.getByRole('button', { name: field, exact: true }).click();
-    return this.#click('menuitem', 'Sort descending');
+    return this.#click('menuitem', `Sort ${order}`);
   }
   async filter(): Promise<number> {
     await this.#page.getByRole('button', { name: 'Filter', exact: true }).click();
@@ -186,34 +205,26 @@ export class Records {
 
   /** The main thread's processor time for one edit of a cell in `author`'s page, which is not throttled. */
   async edit(author = this.#page): Promise<number> {
-    const devTools = await this.#page.context().newCDPSession(this.#page);
-    await devTools.send('Performance.enable');
-    const threadMs = async (): Promise<number> =>
-      1000 *
-      ((await devTools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ThreadTime')
-        ?.value ?? NaN);
     const documentId = this.#addresses.table.split('/').at(-1) as DocumentId;
-    const beganMs = await threadMs();
-    await author.evaluate(
-      async ({ id, first, count, everyMs }) => {
-        const values = (globalThis as unknown as InPage).peerloom.session.valuesOf(id);
-        const tree = values.document.tree('board');
-        const cards = tree.children(tree.children()[0]).slice(0, count);
-        for (const [at, card] of cards.entries()) {
-          values.transact(() => void tree.set(card, 'cell:000000000000', first + at));
-          await new Promise(resolve => setTimeout(resolve, everyMs));
-        }
-      },
-      { id: documentId, first: 1000 + (this.#edited += edits), count: edits, everyMs: editEveryMs },
-    );
-    await wait(1000);
-    const ms = ((await threadMs()) - beganMs) / edits;
+    const write = () =>
+      author.evaluate(
+        async ({ id, first, count, everyMs }) => {
+          const values = (globalThis as unknown as InPage).peerloom.session.valuesOf(id);
+          const tree = values.document.tree('board');
+          const cards = tree.children(tree.children()[0]).slice(0, count);
+          for (const [at, card] of cards.entries()) {
+            values.transact(() => void tree.set(card, 'cell:000000000000', first + at));
+            await new Promise(resolve => setTimeout(resolve, everyMs));
+          }
+        },
+        { id: documentId, first: 1000 + (this.#edited += edits), count: edits, everyMs: editEveryMs },
+      );
+    const ms = await this.#threadMs(() => write().then(() => wait(1000)));
     // The last value is the largest, and the table is sorted by it.
     await this.#page
       .getByText((999 + this.#edited + edits).toLocaleString('en'), { exact: true })
       .first()
       .waitFor();
-    await devTools.detach();
-    return ms;
+    return ms / edits;
   }
 }

@@ -33,6 +33,8 @@ test('on a phone a row takes five taps, and a half-filled form with its photo su
   const { page } = await open(browser, server.url, 'Tom', { hasTouch: true });
   await importCsv(page, sightings);
   await addField(page, 'Photo', 'Photo or file');
+  await addField(page, 'Observer', 'Person', 'Starts as me in a new row');
+  await addField(page, 'Entered', 'Date', 'Starts as now in a new row');
   await page.setViewportSize({ width: 390, height: 844 });
   const rows = page.getByRole('list', { name: 'Rows' }).getByRole('listitem');
   await expect(rows.first()).toContainText('Little egret');
@@ -45,7 +47,7 @@ test('on a phone a row takes five taps, and a half-filled form with its photo su
   await form.getByRole('textbox', { name: 'Count' }).tap();
   await page.keyboard.type('12');
   await form.getByRole('button', { name: 'Add', exact: true }).tap();
-  await expect(rows.first()).toHaveText(/Curlew\s+Sluice · 12/);
+  await expect(rows.first()).toHaveText(/Curlew\s+Sluice · 12 · Tom · Today/);
   await expect(page.getByText('7 rows · Count: sum 1,532')).toBeVisible();
 
   await page.getByRole('button', { name: 'Add a row' }).tap();

@@ -19,11 +19,12 @@ export async function importCsv(page: Page, text: string): Promise<void> {
   await expect(page.getByRole('grid')).toBeVisible();
 }
 
-export async function addField(page: Page, name: string, type: string): Promise<void> {
+export async function addField(page: Page, name: string, type: string, setting?: string): Promise<void> {
   await page.getByRole('button', { name: 'Add a field…' }).click();
   const dialog = page.getByRole('dialog', { name: 'New field' });
   await dialog.getByRole('textbox', { name: 'Name' }).fill(name);
   await dialog.getByRole('combobox', { name: 'Type' }).selectOption(type);
+  if (setting !== undefined) await dialog.getByRole('checkbox', { name: setting }).check();
   await dialog.getByRole('button', { name: 'Add', exact: true }).click();
   await expect(page.getByRole('columnheader', { name })).toBeAttached();
 }

@@ -51,5 +51,7 @@ test('a table of sightings', async ({ browser, server }) => {
   await page.getByRole('dialog').getByRole('button', { name: 'Filter' }).click();
   await cell(2, 3).click();
   await shoot(page, 'table');
-  await sharp('screenshots/records-table-light.png').webp({ quality: 75, effort: 6 }).toFile('docs/pictures/records.webp');
+  await sharp('screenshots/records-table-light.png')
+    .webp({ quality: 75, effort: 6 })
+    .toFile('docs/pictures/records.webp');
 });

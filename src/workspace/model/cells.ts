@@ -79,7 +79,9 @@ export function readDate(text: string): string | undefined {
   if (!isoDate.test(text)) return undefined;
   const day = Number(text.slice(8, 10));
   const exists = day <= 28 || new Date(text.slice(0, 10)).getUTCDate() === day;
-  return exists ? text.replace('T', ' ').replace(/(?<=:\d\d):00$/, '') : undefined;
+  if (!exists) return undefined;
+  const date = text[10] === 'T' ? text.replace('T', ' ') : text;
+  return date.endsWith(':00') ? date.slice(0, 16) : date;
 }
 
 /** False for a checkbox that is not ticked. */
@@ -92,7 +94,7 @@ function asType(type: FieldType, value: CellValue): CellValue | false | undefine
     case 'number':
       return typeof value === 'number' ? value : readUnambiguousNumber(textOfCell(value));
     case 'checkbox':
-      return readTick(textOfCell(value));
+      return value === true || readTick(textOfCell(value));
     case 'date':
       return readDate(textOfCell(value));
     case 'person':

@@ -9,7 +9,7 @@ import { base } from '../../../ui/base.styles.ts';
 import type { Typing } from '../../../ui/field.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { tell } from '../../../ui/tell.ts';
-import { inThisCentury } from '../../../ui/today.ts';
+import { inThisCentury, today } from '../../../ui/today.ts';
 import { isSamePerson } from '../../../workspace/model/board.ts';
 import { titleFieldId } from '../../../workspace/model/board-fields.ts';
 import {
@@ -234,11 +234,13 @@ export class WsField extends LitElement {
   #date(date: string): TemplateResult {
     const [day = '', time = ''] = date.split(' ');
     const input = (type: string) => this.renderRoot.querySelector<HTMLInputElement>(`[type=${type}]`);
-    const changed = (): void => {
+    const changed = ({ target }: Event): void => {
       const [days, times] = [input('date'), input('time')];
       // An incomplete date does not mean that the person wants to clear it.
       if (days?.validity.valid !== true || times?.validity.badInput === true) return;
-      this.#enter(readDate(`${inThisCentury(days.value)} ${times?.value ?? ''}`.trim()));
+      // A time that is entered first is today's.
+      const entered = inThisCentury(days.value) || (target === times ? today().date : '');
+      this.#enter(readDate(`${entered} ${times?.value ?? ''}`.trim()));
     };
     // The year 2 may be the start of 2027, so it is not completed until the person leaves it.
     const typedDay = this.renderRoot.querySelector<HTMLInputElement>('[type=date]:focus')?.value;

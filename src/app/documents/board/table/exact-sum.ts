@@ -3,11 +3,14 @@ export class ExactSum {
   /** The sum is `#units / 10 ** #scale`. */
   #units = 0n;
   #scale = 0;
+  #factor = 1;
 
   /** `number` is finite. */
   add(number: number): void {
-    if (this.#scale === 0 && Number.isSafeInteger(number)) {
-      this.#units += BigInt(number);
+    // Most numbers have no more decimals than earlier ones. A decimal of up to 15 digits is the only one of its double.
+    const units = Math.round(number * this.#factor);
+    if (this.#scale <= 15 && Math.abs(units) < 1e15 && units / this.#factor === number) {
+      this.#units += BigInt(units);
       return;
     }
     const [digits = '', exponent = '0'] = String(number).split('e');
@@ -16,6 +19,7 @@ export class ExactSum {
     if (scale > this.#scale) {
       this.#units *= 10n ** BigInt(scale - this.#scale);
       this.#scale = scale;
+      this.#factor = Number(`1e${String(scale)}`);
     }
     this.#units += BigInt(whole + fraction) * 10n ** BigInt(this.#scale - scale);
   }

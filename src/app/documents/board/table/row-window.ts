@@ -3,7 +3,10 @@ import type { ReactiveControllerHost } from 'lit';
 import type { Row } from './rows.ts';
 
 /** Drawn above and below the visible rows, so that a short scroll draws nothing. */
-const spareRows = 6;
+const spareRows = 4;
+
+/** The bars and the title above the rows take at least this much of the window. */
+const chromePx = 140;
 
 /** A drawn row, or the blank that stands for those in between. */
 export type Piece =
@@ -35,7 +38,7 @@ export class RowWindow {
 
   /** `pinned`: the index of a row that is drawn wherever it is, since it has the cursor. */
   piecesOf(rows: readonly Row[], pinned = -1): Piece[] {
-    const visible = Math.ceil(innerHeight / this.#rowPx);
+    const visible = Math.ceil((innerHeight - chromePx) / this.#rowPx);
     const from = Math.max(0, Math.min(this.#first, rows.length - visible) - spareRows);
     const to = Math.min(rows.length, from + visible + 2 * spareRows);
     const indexes = Array.from({ length: to - from }, (_, at) => from + at);

@@ -1,7 +1,8 @@
 /**
  * The rows of a table in the order in which they are shown, and the sums of its columns. Another order or filter reads
- * every card. An edit reads only the cards that it touched, and puts them in place by binary search.
+ * one cell of every card. An edit reads only the cards that it touched, and puts them in place by binary search.
  */
+import { sameOr } from '../../../../base/sharing.ts';
 import { keyOf } from '../../../../base/values.ts';
 import { compareHybridTime, type HybridTime } from '../../../../clocks/hybrid-logical-clock.ts';
 import type { OpId } from '../../../../crdt/context.ts';
@@ -9,9 +10,8 @@ import type { Document } from '../../../../crdt/document/document.ts';
 import { JournalCursor } from '../../../../crdt/journal.ts';
 import type { TreeChange } from '../../../../crdt/tree/messages.ts';
 import type { Tree } from '../../../../crdt/tree/tree.ts';
-import { cachedIntl } from '../../../../ui/intl-cache.ts';
 import { boardTree } from '../../../../workspace/model/board.ts';
-import { textOfCell } from '../../../../workspace/model/cells.ts';
+import { textOfCell, type Cell } from '../../../../workspace/model/cells.ts';
 import { cellOf, type TableField } from '../table-field.ts';
 import { ExactSum } from './exact-sum.ts';
 import { testOf, type TableView } from './view.ts';
@@ -21,12 +21,15 @@ export interface Row {
   readonly key: string;
 }
 
+/** What is known of a card. A query sets the last three. */
 interface Entry extends Row {
+  isArchived: boolean;
+  /** For each summed field. */
+  amounts: readonly number[];
+  isShown: boolean;
   /** Cells that fit come first, then those that do not, then the empty ones, in either direction. */
-  readonly group: 0 | 1 | 2;
-  readonly sortKey: number | string | HybridTime;
-  /** For each summed field. Undefined if the row is not shown. */
-  readonly amounts: readonly number[] | undefined;
+  group: 0 | 1 | 2;
+  sortKey: number | string | HybridTime;
 }
 
 export interface Query {
@@ -41,10 +44,16 @@ const cardMaps = ['tags', 'people', 'notes'];
 /** With more changed rows, sorting all is quicker. */
 const patchedMax = 500;
 
-const collator = cachedIntl(locale => new Intl.Collator(locale));
-
-/** "Plot 9" comes before "Plot 10". A collator's own numeric mode takes several times as long. */
+/** "Plot 9" comes before "Plot 10". The numeric mode of `localeCompare` takes several times as long. */
 const withPaddedNumbers = (text: string): string => text.replace(/\d+/g, digits => digits.padStart(12, '0'));
+
+function sortKeyOf({ type }: TableField, { value, fits }: Cell): number | string {
+  if (fits && typeof value === 'number') return value;
+  const text = textOfCell(value);
+  // A day alone is midnight UTC, so a time must be read as UTC too.
+  if (fits && type === 'date') return Date.parse(text.length === 10 ? text : `${text.replace(' ', 'T')}Z`);
+  return withPaddedNumbers(text);
+}
 
 /** A card's creation has no stamp, so that of its oldest value stands for it. */
 function firstStampOf(tree: Tree, card: OpId): HybridTime {
@@ -54,57 +63,47 @@ function firstStampOf(tree: Tree, card: OpId): HybridTime {
   return first ?? { wallMs: 0, logical: 0 };
 }
 
-/** How one query reads and orders cards. */
+/** How one query selects and orders cards. */
 class Plan {
   readonly query: Query;
-  readonly summed: readonly TableField[];
   /** Rows that compare equal are in the board's order, or in the reverse of it. */
   readonly isReversed: boolean;
-  readonly #tests: readonly ((card: OpId, tree: Tree) => boolean)[];
+  readonly #tests: readonly ((entry: Entry) => boolean)[];
   readonly #sorted: TableField | undefined;
   readonly #direction: 1 | -1;
-  readonly #compareTexts = collator().compare;
 
   constructor(query: Query) {
     const { fields, view, isNewestFirst } = query;
     this.query = query;
-    this.summed = fields.filter(({ type }) => type === 'number' || type === 'checkbox');
     this.#sorted = fields.find(({ id }) => id === view.sort?.field);
     this.isReversed = isNewestFirst && this.#sorted === undefined;
     this.#direction = this.isReversed || view.sort?.isDescending === true ? -1 : 1;
     const tests = view.filters.flatMap(filter => {
       const [field, test] = [fields.find(({ id }) => id === filter.field), testOf(filter)];
-      return field === undefined ? [] : (card: OpId) => test(cellOf(field, card));
+      return field === undefined ? [] : ({ id }: Entry) => test(cellOf(field, id));
     });
     const showsArchived = view.filters.some(({ field }) => field === 'archived');
-    this.#tests = showsArchived ? tests : [(card, tree) => tree.get(card, 'archived') !== true, ...tests];
+    this.#tests = showsArchived ? tests : [({ isArchived }) => !isArchived, ...tests];
   }
 
-  entryOf(tree: Tree, id: OpId): Entry {
-    const key = keyOf(id);
-    if (!this.#tests.every(test => test(id, tree)))
-      return { id, key, group: 2, sortKey: 0, amounts: undefined };
-    const amounts = this.summed.map(field => {
-      const cell = cellOf(field, id);
-      return cell?.fits === true ? Number(cell.value) : 0;
-    });
+  /** Returns whether it is shown. */
+  apply(tree: Tree, entry: Entry): boolean {
+    entry.isShown = this.#tests.every(test => test(entry));
+    if (!entry.isShown) return false;
     const field = this.#sorted;
-    if (field === undefined)
-      return { id, key, group: 0, sortKey: this.isReversed ? firstStampOf(tree, id) : 0, amounts };
-    const cell = cellOf(field, id);
-    if (cell === undefined) return { id, key, group: 2, sortKey: 0, amounts };
-    const { value, fits } = cell;
-    const isNumber = fits && typeof value === 'number';
-    const text = isNumber ? '' : textOfCell(value);
-    const sortKey = isNumber ? value : fits && field.type === 'date' ? text : withPaddedNumbers(text);
-    return { id, key, group: fits ? 0 : 1, sortKey, amounts };
+    const cell = field && cellOf(field, entry.id);
+    entry.group = cell === undefined ? 2 : cell.fits ? 0 : 1;
+    if (field !== undefined && cell !== undefined) entry.sortKey = sortKeyOf(field, cell);
+    else entry.sortKey = this.isReversed ? firstStampOf(tree, entry.id) : 0;
+    return true;
   }
 
   readonly compare = (a: Entry, b: Entry): number => {
-    const [left, right] = [a.sortKey, b.sortKey];
+    const { sortKey: left } = a;
+    const { sortKey: right } = b;
     if (a.group !== b.group || left === right) return a.group - b.group;
     if (typeof left === 'number') return this.#direction * (left - (right as number));
-    if (typeof left === 'string') return this.#direction * this.#compareTexts(left, right as string);
+    if (typeof left === 'string') return this.#direction * left.localeCompare(right as string);
     return this.#direction * compareHybridTime(left, right as HybridTime);
   };
 }
@@ -129,6 +128,9 @@ function comparePlaces(a: readonly number[], b: readonly number[]): number {
 export class Rows {
   #shown: Entry[] = [];
   readonly #all = new Map<string, Entry>();
+  /** All, in the order of the board. Undefined once a card has been added, moved or deleted. */
+  #ordered: readonly Entry[] | undefined;
+  #summed: readonly TableField[] = [];
   #sums: readonly ExactSum[] = [];
   #plan: Plan | undefined;
   readonly #cursor = new JournalCursor<TreeChange>();
@@ -144,19 +146,24 @@ export class Rows {
   /** -1 if it is not shown. */
   indexOf(key: string): number {
     const entry = this.#all.get(key);
-    return entry?.amounts === undefined ? -1 : this.#shown.indexOf(entry);
+    return entry?.isShown === true ? this.#shown.indexOf(entry) : -1;
   }
   /** Of the shown rows. For a checkbox, the number of ticks. Undefined for other types. */
   sumOf(field: TableField): `${number}` | undefined {
-    return this.#sums[this.#plan?.summed.indexOf(field) ?? -1]?.toString();
+    return this.#sums[this.#summed.indexOf(field)]?.toString();
   }
 
-  /** `query` must be the same object for as long as it is equal. */
+  /** `query`, and each of its fields, must be the same object for as long as it is equal. */
   update(document: Document, query: Query): void {
     const tree = document.tree(boardTree).crdt;
     const changed = this.#changedCards(document, tree);
-    if (this.#plan?.query === query && changed !== undefined) this.#patch(tree, this.#plan, changed);
-    else this.#rebuild(tree, (this.#plan = new Plan(query)));
+    const summed = query.fields.filter(({ type }) => type === 'number' || type === 'checkbox');
+    if (this.#plan === undefined || changed === undefined || sameOr(this.#summed, summed) !== this.#summed) {
+      this.#all.clear();
+      [this.#ordered, this.#plan, this.#summed] = [undefined, undefined, summed];
+      this.#sums = summed.map(() => new ExactSum());
+    } else this.#patch(tree, this.#plan, changed);
+    if (this.#plan?.query !== query) this.#select(tree, (this.#plan = new Plan(query)));
   }
 
   /** Undefined if any may have changed. */
@@ -164,55 +171,79 @@ export class Rows {
     const changes = this.#cursor.take(tree);
     const keys = this.#maps.map(({ name, cursor }) => cursor.take(document.map(name).crdt));
     if (changes === undefined || keys.includes(undefined)) return undefined;
+    const placed = changes.filter(({ type }) => type === 'place');
+    if (placed.length > 0) this.#ordered = undefined;
     // A column takes its cards along.
-    if (changes.some(({ type, node }) => type === 'place' && tree.countIn(node) > 0)) return undefined;
+    if (placed.some(({ node }) => tree.countIn(node) > 0)) return undefined;
     const inMaps = keys.flat().flatMap(key => this.#all.get(key ?? '')?.id ?? []);
     const cards = new Map([...changes.map(({ node }) => node), ...inMaps].map(id => [keyOf(id), id]));
     return cards.size > patchedMax ? undefined : cards;
   }
 
-  #rebuild(tree: Tree, plan: Plan): void {
-    this.#all.clear();
-    this.#sums = plan.summed.map(() => new ExactSum());
+  #read(tree: Tree, id: OpId, key: string): Entry {
+    const entry = this.#all.get(key) ?? {
+      id,
+      key,
+      isArchived: false,
+      amounts: [],
+      isShown: false,
+      group: 0,
+      sortKey: 0,
+    };
+    entry.isArchived = tree.get(id, 'archived') === true;
+    entry.amounts = this.#summed.map(field => {
+      const cell = cellOf(field, id);
+      return cell?.fits === true ? Number(cell.value) : 0;
+    });
+    this.#all.set(key, entry);
+    return entry;
+  }
+  #count({ amounts }: Entry, sign: 1 | -1): void {
+    for (const [at, sum] of this.#sums.entries()) if (amounts[at]) sum.add(sign * amounts[at]);
+  }
+
+  #select(tree: Tree, plan: Plan): void {
+    this.#ordered ??= [...tree.walk()]
+      .filter(({ depth }) => depth > 0)
+      .map(({ id }) => this.#all.get(keyOf(id)) ?? this.#read(tree, id, keyOf(id)));
     const shown: Entry[] = [];
-    for (const { id, depth } of tree.walk()) {
-      const entry = depth === 0 ? undefined : this.#add(plan.entryOf(tree, id));
-      if (entry?.amounts !== undefined) shown.push(entry);
+    for (const entry of this.#ordered) {
+      const wasShown = entry.isShown;
+      if (plan.apply(tree, entry)) shown.push(entry);
+      if (entry.isShown !== wasShown) this.#count(entry, wasShown ? -1 : 1);
     }
     this.#shown = (plan.isReversed ? shown.reverse() : shown).sort(plan.compare);
   }
 
   #patch(tree: Tree, plan: Plan, changed: ReadonlyMap<string, OpId>): void {
     // All leave first, so that the search meets only rows that are in order.
-    for (const key of changed.keys()) this.#remove(key);
-    for (const id of changed.values()) {
-      if (tree.parentOf(id) === 'root' || tree.isDeleted(id)) continue;
-      const entry = this.#add(plan.entryOf(tree, id));
-      if (entry.amounts === undefined) continue;
-      const place = placeOf(tree, id);
-      let [low, high] = [0, this.#shown.length];
-      while (low < high) {
-        const middle = (low + high) >>> 1;
-        const other = this.#shown[middle] as Entry;
-        const order =
-          plan.compare(entry, other) ||
-          (plan.isReversed ? -1 : 1) * comparePlaces(place, placeOf(tree, other.id));
-        if (order < 0) high = middle;
-        else low = middle + 1;
+    for (const key of changed.keys()) {
+      const at = this.indexOf(key);
+      for (const entry of at === -1 ? [] : this.#shown.splice(at, 1)) this.#count(entry, -1);
+    }
+    for (const [key, id] of changed) {
+      const entry =
+        tree.parentOf(id) === 'root' || tree.isDeleted(id) ? undefined : this.#read(tree, id, key);
+      if (entry === undefined) this.#all.delete(key);
+      else if (plan.apply(tree, entry)) {
+        this.#shown.splice(this.#positionFor(tree, plan, entry), 0, entry);
+        this.#count(entry, 1);
       }
-      this.#shown.splice(low, 0, entry);
     }
   }
 
-  #add(entry: Entry): Entry {
-    this.#all.set(entry.key, entry);
-    entry.amounts?.forEach((amount, at) => amount !== 0 && this.#sums[at]?.add(amount));
-    return entry;
-  }
-  #remove(key: string): void {
-    const at = this.indexOf(key);
-    if (at !== -1) this.#shown.splice(at, 1);
-    this.#all.get(key)?.amounts?.forEach((amount, n) => this.#sums[n]?.add(-amount));
-    this.#all.delete(key);
+  #positionFor(tree: Tree, plan: Plan, entry: Entry): number {
+    const place = placeOf(tree, entry.id);
+    let [low, high] = [0, this.#shown.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      const other = this.#shown[middle] as Entry;
+      const order =
+        plan.compare(entry, other) ||
+        (plan.isReversed ? -1 : 1) * comparePlaces(place, placeOf(tree, other.id));
+      if (order < 0) high = middle;
+      else low = middle + 1;
+    }
+    return low;
   }
 }

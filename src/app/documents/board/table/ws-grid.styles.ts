@@ -180,7 +180,7 @@ export const styles = css`
     color: var(--ink-3);
   }
   @media (hover: hover) {
-    tbody tr:not(:hover, :has(.cursor)) .end button {
+    tbody tr:not(:hover, .current) .end button {
       opacity: 0;
     }
   }

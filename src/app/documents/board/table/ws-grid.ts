@@ -316,7 +316,7 @@ export class WsGrid extends LitElement {
     return html`<tr
       data-row=${index}
       aria-rowindex=${index + 2}
-      class=${mark ? `unseen ${mark.hue}` : ''}
+      class="${mark ? `unseen ${mark.hue}` : ''} ${index === this.#at.row ? 'current' : ''}"
       aria-description=${mark ? changeStrings.changed : nothing}
     >
       ${fields.map((field, column) => this.#cell(row, field, { row: index, column }))}
@@ -395,7 +395,8 @@ export class WsGrid extends LitElement {
           <tbody>
             ${repeat(
               pieces,
-              ({ key }) => key,
+              // By position: after a sort, changing the text of rows is much quicker than making new ones.
+              piece => (piece.row === undefined ? piece.key : piece.index),
               piece =>
                 piece.row === undefined
                   ? html`<tr aria-hidden="true" .style=${`height: ${String(piece.heightPx)}px`}></tr>`

@@ -172,6 +172,8 @@ test('a page’s table becomes a table of its own, of which only the visible row
   await grid.focus();
   await press(page, 'ControlOrMeta+End');
   for (const text of ['Plot 298', 'Plot 299', 'Weight']) await expect(grid.getByText(text)).toBeInViewport();
+  const heights = await grid.locator('[data-row]').evaluateAll(rows => rows.map(row => row.clientHeight));
+  expect(new Set(heights)).toEqual(new Set([36]));
   expect((await rowsOf(page)).length).toBeLessThan(40);
   expect(await ana.text()).toMatch(/^# Yields\n\n\[Yields\]\(peerloom:\w+\)\n\nEnd$/);
 });

@@ -180,8 +180,8 @@ export const storedKeys = {
 
 /**
  * The values of tree nodes that are more than content. One that `outlivesNode` is not erased with it: a card that has
- * moved to another board could be there twice, a seat be used again, and a field's cells be
- * left behind. One that `isDerived` is no person's edit.
+ * moved to another board could be there twice, a seat be used again, and a field's cells be left behind. One that
+ * `isDerived` is no person's edit.
  */
 export const nodeKeys = {
   title: {},

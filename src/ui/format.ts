@@ -11,6 +11,16 @@ import { cachedIntl, dateFormat, numberFormat } from './intl-cache.ts';
 export const numberOf = (value: number, decimals = 0): string =>
   numberFormat({ minimumFractionDigits: decimals, maximumFractionDigits: decimals }).format(value);
 
+/** With all its digits. A string is a decimal that a number could not hold. */
+export const exactNumberOf = (value: number | `${number}`): string =>
+  numberFormat({ maximumFractionDigits: 20 }).format(value);
+
+/** Whether the page's locale writes a date with its month before its day. */
+export const writesMonthFirst = (): boolean =>
+  dateFormat()
+    .formatToParts(0)
+    .find(({ type }) => type === 'day' || type === 'month')?.type === 'month';
+
 /** `40 ms`, `0.4 s`, `12 s`, `3 min`, `2 h`, `5 days`, `25 years`. */
 export function duration(ms: number): string {
   if (ms < 99.5) return strings.milliseconds(numberOf(Math.max(1, ms)));

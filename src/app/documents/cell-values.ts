@@ -80,7 +80,7 @@ function dayReader(column: readonly string[]): CellReader {
   return cell => patterns.map(pattern => readDay(cell, pattern)).find(Boolean) ?? readNamedDay(cell);
 }
 
-export type DateOrder = 'day-first' | 'month-first';
+type DateOrder = 'day-first' | 'month-first';
 
 const withClock =
   /^(?<day>.*?)(?:T|,? +)(?<hour>\d\d?):(?<minute>\d\d)(?<second>:\d\d)?(?:[.,]\d+)?(?: ?(?<half>[ap])\.? ?m\b\.?| Uhr)?(?<zone>.*)$/i;

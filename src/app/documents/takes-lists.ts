@@ -12,8 +12,10 @@ import { strings } from './editing-strings.ts';
 const load = () => import('./pasted-list.ts');
 type Lists = Awaited<ReturnType<typeof load>>;
 
-/** For pasting and dropping. `add`: adds the items of a list, and may add to the remarks; one line is no list.
- * `board`: the one whose fields a table's columns may name. */
+/**
+ * For pasting and dropping. `add`: adds the items of a list, and may add to the remarks; one line is no list.
+ * `board`: the one whose fields a table's columns may name.
+ */
 export const takesLists =
   (
     kind: ListKind,

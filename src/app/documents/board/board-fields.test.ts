@@ -96,8 +96,8 @@ const steps = fc.array(
 test(
   'among three devices with partitions, no value is lost without an entry in Review',
   { tags: 'rest', timeout: 120_000 },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(steps, all => {
         const { sessions, meet } = threeDevices();
         const ana = sessions[0]!;
@@ -176,7 +176,7 @@ test('of two values of one cell the loser is in Review, by its field’s name, a
   const lost = lostValueOf(bo, entriesFor(bo)[0]!)!;
   expect([lost.fieldName, [lost.lost, lost.now].sort()]).toEqual(['Count', ['0', '1,240']]);
   lost.restore(on(bo));
-  expect([String(rowsOf(bo)[1]![1]), entriesFor(bo)]).toEqual([lost.lost.replace(',', ''), []]);
+  expect([rowsOf(bo)[1]![1], entriesFor(bo)]).toEqual([Number(lost.lost.replace(',', '')), []]);
 });
 
 test('a value that arrives while a person types in its cell goes to Review', () => {

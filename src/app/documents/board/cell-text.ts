@@ -1,5 +1,5 @@
 /** Fields and cells as text, in the page's language. */
-import { numberFormat } from '../../../ui/intl-cache.ts';
+import { exactNumberOf } from '../../../ui/format.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { today } from '../../../ui/today.ts';
 import { clockText, dayText, dayWithoutYear } from '../../../ui/wall-dates.ts';
@@ -21,11 +21,7 @@ export function nameOfField({ id, name, label }: Field): string {
   return id === titleFieldId ? cellStrings.title : fieldStrings.label(label);
 }
 
-/** With all its digits. A string is a decimal that a number could not hold. */
-export const numberText = (number: number | `${number}`): string =>
-  numberFormat({ maximumFractionDigits: 20 }).format(number);
-
-const decimalMark = (): DecimalMark => (numberText(0.5).includes(',') ? ',' : '.');
+const decimalMark = (): DecimalMark => (exactNumberOf(0.5).includes(',') ? ',' : '.');
 
 /** In the page's locale, or else in the other way, since a number pad may have only one mark. */
 export const typedNumber = (text: string): number | undefined =>
@@ -40,7 +36,7 @@ function shortDay(day: string): string {
 /** `form`: a short date says "Today", and leaves out this year. */
 export function cellText(type: FieldType, { value, fits }: Cell, form: 'short' | 'whole' = 'short'): string {
   if (value === true) return fieldStrings.isSet;
-  if (typeof value === 'number') return numberText(value);
+  if (typeof value === 'number') return exactNumberOf(value);
   if (isPerson(value)) return nameOf(value.name);
   if (type !== 'date' || !fits) return textOfCell(value);
   const [day = '', time] = textOfCell(value).split(' ');

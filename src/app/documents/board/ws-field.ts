@@ -65,7 +65,7 @@ export class WsField extends LitElement {
     this.renderRoot.querySelector<HTMLElement>('input, textarea, select, button')?.focus();
   }
 
-  get #suggestions(): Suggestions {
+  #suggestions(): Suggestions {
     return (this.#used ??= new Suggestions(textsInUse(this.editing, this.field)));
   }
 
@@ -144,7 +144,8 @@ export class WsField extends LitElement {
 
   #text(): TemplateResult {
     const text = this.typed?.text ?? textToEdit(this.value);
-    const offered = this.isSuggesting && text !== '' ? this.#suggestions.matching(text, suggestionsMax) : [];
+    const offered =
+      this.isSuggesting && text !== '' ? this.#suggestions().matching(text, suggestionsMax) : [];
     return html`<textarea
         id="control"
         class="box text-field"
@@ -157,7 +158,7 @@ export class WsField extends LitElement {
         .value=${live(text)}
         @beforeinput=${(event: InputEvent) => {
           // Read before the first keystroke is stored, or that would be suggested.
-          void this.#suggestions;
+          this.#suggestions();
           if (event.inputType === 'insertLineBreak' && this.field.id === titleFieldId) event.preventDefault();
         }}
         @input=${(event: Event) => this.#type(valueIn(event))}
@@ -201,10 +202,10 @@ export class WsField extends LitElement {
   }
 
   #choice(chosen: string): TemplateResult {
-    const all = this.isReadOnly ? [] : this.#suggestions.all;
+    const all = this.isReadOnly ? [] : this.#suggestions().all;
     const { typed } = this;
     const isOpen = !this.isReadOnly && (this.showsAllChoices || all.length === 0);
-    const listed = isOpen ? this.#suggestions.matching(typed?.text ?? '', 100) : all.slice(0, choicesShown);
+    const listed = isOpen ? this.#suggestions().matching(typed?.text ?? '', 100) : all.slice(0, choicesShown);
     const shown = chosen === '' || listed.includes(chosen) || typed ? listed : [...listed, chosen];
     const showAll = async (): Promise<void> => {
       this.showsAllChoices = true;
@@ -333,7 +334,9 @@ export class WsField extends LitElement {
       if (value !== undefined) this.#enter(value);
     };
     const choose = (source: 'camera' | 'any') => () =>
-      chooseFile(source, file => (this.reading = read(file)));
+      chooseFile(source, file => {
+        this.reading = read(file);
+      });
     return html`<div class="box chooser">
       <button type="button" class="camera" aria-label=${strings.takePhoto} @click=${choose('camera')}>
         ${icons.camera}

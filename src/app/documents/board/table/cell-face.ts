@@ -31,7 +31,7 @@ function valueFace({ editing }: ShownTable, { type }: TableField, cell: Cell): u
       >${icons.warning}<bdi>${text}</bdi></span
     >`;
   }
-  if (value === true) return html`<span class="tick" role="img" aria-label=${text}>${icons.check}</span>`;
+  if (value === true) return html`<span class="box" role="img" aria-label=${text}>${icons.check}</span>`;
   if (isFile(value) && isPicture(value))
     return html`<ws-photo
       .session=${editing.session}
@@ -49,11 +49,12 @@ export function cellFace(
   cell: Cell | undefined,
   mark: CellMark | undefined,
 ): unknown {
-  const face = cell === undefined ? nothing : valueFace(table, field, cell);
+  const empty = field.type === 'checkbox' ? html`<span class="box"></span>` : nothing;
+  const face = cell === undefined ? empty : valueFace(table, field, cell);
   if (mark === undefined) return face;
   const former = cellAs(field.type, decodeCell(mark.former, table.directory));
   const struck = former && truncate(cellText(field.type, former), shownLengthMax);
   const isSame = cell !== undefined && struck === truncate(cellText(field.type, cell), shownLengthMax);
   return html`${struck === undefined || isSame ? nothing : html`<del><span class="sr-only">${strings.formerly} </span>${struck}</del>`}
-  ${cell && html`<ins class=${mark.hue}>${face}</ins>`}`;
+  ${cell ? html`<ins class=${mark.hue}>${face}</ins>` : face}`;
 }

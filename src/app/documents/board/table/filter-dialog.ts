@@ -4,10 +4,11 @@ import { askFor } from '../../../../ui/ask.ts';
 import { inThisCentury } from '../../../../ui/today.ts';
 import { dayText } from '../../../../ui/wall-dates.ts';
 import type { Editing } from '../../editing.ts';
-import { numberText, textToEdit, typedNumber } from '../cell-text.ts';
+import { textToEdit, typedNumber } from '../cell-text.ts';
 import { textsInUse, type TableField } from '../table-field.ts';
 import { strings as all } from './strings.ts';
 import type { Condition, Filter } from './view.ts';
+import { exactNumberOf } from '../../../../ui/format.ts';
 
 const strings = all.filter;
 
@@ -16,7 +17,7 @@ export function labelOfFilter({ name }: TableField, condition: Condition): strin
     return strings[condition.test](name, condition.text);
   if (condition.test !== 'between') return strings[condition.test](name);
   const [from, to] = [condition.from, condition.to].map(end =>
-    typeof end === 'number' ? numberText(end) : end && dayText(end),
+    typeof end === 'number' ? exactNumberOf(end) : end && dayText(end),
   );
   if (from === undefined) return `${name} ≤ ${to ?? ''}`;
   if (to === undefined) return `${name} ≥ ${from}`;

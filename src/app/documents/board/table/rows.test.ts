@@ -32,7 +32,7 @@ function table(columns: readonly string[], titles: readonly string[] = []) {
   return { editing, document, tree, fields, count: fields.at(-1)! };
 }
 
-test('rows that follow edits are those that a fresh reading gives, in every order and filter', () => {
+test('rows that follow edits are those that a fresh reading gives, in every order and filter', async () => {
   const step = fc.record({
     action: fc.constantFrom(
       'add',
@@ -45,26 +45,28 @@ test('rows that follow edits are those that a fresh reading gives, in every orde
       'undo',
       'column',
       'read',
+      'view',
     ),
     at: fc.nat(),
     value: fc.constantFrom(0.1, 0.2, -3, 7, 7, 'many', null),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(step, { minLength: 20, maxLength: 60 }),
       fc.nat(2),
       fc.boolean(),
       fc.boolean(),
-      (steps, order, isFiltered, isNewestFirst) => {
+      (steps, firstOrder, startsFiltered, isNewestFirst) => {
         const { editing, document, tree, fields, count } = table(['One', 'Two']);
-        const query: Query = {
+        const queryOf = (order: number, isFiltered: boolean): Query => ({
           fields,
           isNewestFirst,
           view: {
             sort: order === 0 ? undefined : { field: count.id, isDescending: order === 2 },
             filters: isFiltered ? [{ field: count.id, type: 'number', test: 'between', from: 0 }] : [],
           },
-        };
+        });
+        let query = queryOf(firstOrder, startsFiltered);
         const rows = new Rows();
         const stateOf = (some: Rows) => {
           some.update(document, query);
@@ -74,6 +76,7 @@ test('rows that follow edits are those that a fresh reading gives, in every orde
           const cards = [...tree.walk()].filter(({ depth }) => depth > 0);
           const [card, column] = [cards[at % cards.length]?.id, tree.children()[at % tree.countIn('root')]];
           if (action === 'read') expect(stateOf(rows)).toEqual(stateOf(new Rows()));
+          else if (action === 'view') query = queryOf(at % 3, at % 2 === 0);
           else if (action === 'undo') editing.revert('undo');
           else if (column === undefined) continue;
           else if (action === 'add') editing.add(() => addCard(document, column, 'Row'));

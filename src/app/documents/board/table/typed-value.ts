@@ -1,19 +1,12 @@
 /** Reads what is typed or pasted into a cell. What does not fit the field stays the text that it is. */
-import { dateFormat } from '../../../../ui/intl-cache.ts';
+import { writesMonthFirst } from '../../../../ui/format.ts';
 import { nameOf } from '../../../../ui/names.ts';
 import { comparableName } from '../../../../workspace/model/board-fields.ts';
 import { readTick, type CellValue } from '../../../../workspace/model/cells.ts';
 import type { StoredPerson } from '../../../../workspace/model/people.ts';
-import { readMoment, type DateOrder } from '../../cell-values.ts';
+import { readMoment } from '../../cell-values.ts';
 import { typedNumber } from '../cell-text.ts';
 import type { TableField } from '../table-field.ts';
-
-function dateOrder(): DateOrder {
-  const first = dateFormat()
-    .formatToParts(0)
-    .find(({ type }) => type === 'day' || type === 'month');
-  return first?.type === 'month' ? 'month-first' : 'day-first';
-}
 
 /** `people`: those whom a name may mean. */
 export function typedValue(
@@ -28,7 +21,7 @@ export function typedValue(
     case 'number':
       return typedNumber(text) ?? text;
     case 'date':
-      return readMoment(text, dateOrder()) ?? text;
+      return readMoment(text, writesMonthFirst() ? 'month-first' : 'day-first') ?? text;
     case 'checkbox':
       return (readTick(text) ?? text) || undefined;
     case 'choice':

@@ -28,7 +28,6 @@ export const styles = css`
   }
   th,
   td {
-    position: relative;
     height: ${rowPx}px;
     padding: 0;
     box-shadow: inset 0 -1px var(--line-soft);
@@ -84,9 +83,7 @@ export const styles = css`
   th.number ::part(trigger) {
     justify-content: flex-end;
   }
-  th bdi,
-  .face bdi,
-  del {
+  th bdi {
     min-width: 0;
     overflow: hidden;
     text-overflow: ellipsis;
@@ -94,39 +91,40 @@ export const styles = css`
   th span {
     margin-inline-start: 4px;
   }
-  .face {
-    display: flex;
-    align-items: center;
-    height: ${rowPx}px;
+  td:not(.end) {
     padding: 0 12px;
     overflow: hidden;
+    text-overflow: ellipsis;
   }
-  .number .face {
-    justify-content: flex-end;
-  }
-  .box,
-  .misfit,
-  ins {
+  td.cell.edited {
     position: relative;
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    min-width: 0;
+    overflow: visible;
   }
-  .checkbox .box {
-    justify-content: center;
-    min-width: 22px;
+  td.number {
+    text-align: end;
+  }
+  .box {
+    display: inline-grid;
+    place-items: center;
+    width: 22px;
     height: 22px;
     border-radius: 4px;
+    vertical-align: middle;
     cursor: pointer;
   }
-  .checkbox:is(:hover, .cursor) .box:not(:has(.misfit)) {
+  .box:hover,
+  .cursor .box {
     box-shadow: inset 0 0 0 1px var(--line-control);
   }
   td:first-child {
     font-weight: 600;
   }
   .chip {
+    display: inline-block;
+    max-width: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    vertical-align: middle;
     padding: 0 10px;
     border: 1px solid var(--line);
     border-radius: 14px;
@@ -135,7 +133,9 @@ export const styles = css`
   }
   ws-avatar {
     --avatar: 22px;
-    flex: none;
+    display: inline-block;
+    margin-inline-end: 6px;
+    vertical-align: middle;
   }
   ws-photo {
     width: 38px;
@@ -145,9 +145,13 @@ export const styles = css`
     color: var(--waiting);
   }
   .misfit .icon {
+    display: inline;
+    margin-inline-end: 4px;
+    vertical-align: -3px;
     width: 14px;
   }
   del {
+    position: relative;
     color: var(--ink-3);
   }
   ins {

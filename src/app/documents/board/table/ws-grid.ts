@@ -16,7 +16,6 @@ import { cellAs, textOfCell } from '../../../../workspace/model/cells.ts';
 import { strings as changeStrings } from '../../change-strings.ts';
 import { strings as editingStrings } from '../../editing-strings.ts';
 import { chooseFile, readCellFile } from '../cell-files.ts';
-import { numberText } from '../cell-text.ts';
 import { strings as boardStrings } from '../strings.ts';
 import { cellOf, enterValue, type TableField } from '../table-field.ts';
 import { takesCards } from '../takes-cards.ts';
@@ -38,6 +37,7 @@ import type { ShownTable } from './shown-table.ts';
 import { strings } from './strings.ts';
 import { rowPx, styles } from './ws-grid.styles.ts';
 import '../../../../ui/ws-menu.ts';
+import { exactNumberOf } from '../../../../ui/format.ts';
 
 @customElement('ws-grid')
 export class WsGrid extends LitElement {
@@ -301,11 +301,10 @@ export class WsGrid extends LitElement {
     return html`<td
       id=${isCursor ? `cell-${row.key}-${field.id}` : nothing}
       role=${at.column === 0 ? 'rowheader' : 'gridcell'}
-      class="cell ${field.type} ${isCursor ? 'cursor' : ''}"
+      class="cell ${field.type} ${isCursor ? 'cursor' : ''} ${isEdited ? 'edited' : ''}"
       aria-selected=${isIn(this.#range, at) ? 'true' : 'false'}
     >
-      <div class="face"><span class="box">${face}</span></div>
-      ${isEdited ? this.#editor.render() : nothing}
+      ${isEdited ? this.#editor.render() : face}
     </td>`;
   }
 
@@ -339,11 +338,9 @@ export class WsGrid extends LitElement {
   #foot(field: TableField, column: number): TemplateResult {
     const { rows } = this.table;
     const sum = rows.sumOf(field);
-    const summary = sum && (field.type === 'number' ? strings.sum(numberText(sum)) : numberText(sum));
+    const summary = sum && (field.type === 'number' ? strings.sum(exactNumberOf(sum)) : exactNumberOf(sum));
     const text = column === 0 ? strings.count(rows.shown.length, rows.total) : summary;
-    return html`<td role="gridcell" class=${field.type} title=${text ?? nothing}>
-      <div class="face">${text}</div>
-    </td>`;
+    return html`<td role="gridcell" class=${field.type} title=${text ?? nothing}>${text}</td>`;
   }
 
   override render(): TemplateResult {

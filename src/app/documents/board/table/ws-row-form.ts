@@ -190,7 +190,9 @@ export class WsRowForm extends LitElement {
       this.#draw();
     };
     // The event comes a moment late, and the form may be open again by then.
-    const closed = (): void => void (this.dialog.open || this.#set({ ...this.draft, isOpen: false }));
+    const closed = (): void => {
+      if (!this.dialog.open) this.#set({ ...this.draft, isOpen: false });
+    };
     return html`<dialog aria-labelledby="title" @close=${closed}>
       <div class="head">
         <h2 id="title">${strings.title}</h2>

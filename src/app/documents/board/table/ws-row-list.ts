@@ -9,7 +9,7 @@ import { tell } from '../../../../ui/tell.ts';
 import { isFile, isPicture, textOfCell } from '../../../../workspace/model/cells.ts';
 import { strings as changeStrings } from '../../change-strings.ts';
 import { cellStrings } from '../cell-strings.ts';
-import { cellText, numberText } from '../cell-text.ts';
+import { cellText } from '../cell-text.ts';
 import { strings as boardStrings } from '../strings.ts';
 import { cellOf } from '../table-field.ts';
 import { RowWindow } from './row-window.ts';
@@ -17,6 +17,7 @@ import type { Row } from './rows.ts';
 import type { ShownTable } from './shown-table.ts';
 import { strings } from './strings.ts';
 import '../ws-photo.ts';
+import { exactNumberOf } from '../../../../ui/format.ts';
 
 const rowPx = 64;
 
@@ -154,7 +155,7 @@ export class WsRowList extends LitElement {
     const { rows, fields } = this.table;
     const sums = fields.flatMap(field => {
       const sum = field.type === 'number' ? rows.sumOf(field) : undefined;
-      return sum === undefined ? [] : strings.sumOf(field.name, numberText(sum));
+      return sum === undefined ? [] : strings.sumOf(field.name, exactNumberOf(sum));
     });
     return html`<div class="scroller" @scroll=${this.#window.scrolled}>
       <ul aria-label=${strings.rows}>

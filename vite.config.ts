@@ -175,7 +175,7 @@ const commonModules = [
   'src/ui/(?:(?:form|dialog|panel)\\.styles|save-file|back|ws-switch|mentions|ask)',
   'src/app/(?:people/(?:device-name|directory)|session/(?:space-news|guide-link)|vault/vault-watch|safety/own-code)',
   'src/app/documents/(?:values-controller|stored-title)',
-  'src/workspace/model/folders',
+  'src/(?:workspace/model/folders|base/cell-keys)',
   'src/(?:space/files/file-list|space/mailbox/entry|services/guest-links/limits)',
   'src/(?:space/text-diff|space/backup/whole-log|space/files/claims|replica/history/read-further|sync/packs/key)',
 ];

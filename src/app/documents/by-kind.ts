@@ -1,13 +1,14 @@
 /** What each kind of document can do, by the kind's name in kinds.ts. */
 import { knownKinds, type DocumentKind } from '../../base/document-kinds.ts';
 import type { IconName } from '../../ui/all-icons.ts';
-import type { Content, Kind } from './kind.ts';
+import type { Content, Kind, Variant } from './kind.ts';
 import * as all from './kinds.ts';
 import { kindStrings } from './kind-strings.ts';
 
 export const kinds: Readonly<Record<DocumentKind, Kind>> = all;
 /** In the order of menus. */
 export const documentKinds = knownKinds.toSorted((a, b) => kinds[a].order - kinds[b].order);
+export const kindOfVariant: Readonly<Record<Variant, DocumentKind>> = { table: 'board' };
 
 export const iconOf = (kind: DocumentKind | 'unknown'): IconName =>
   kind === 'unknown' ? 'unknown' : kinds[kind].icon;

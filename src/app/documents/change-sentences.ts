@@ -20,7 +20,7 @@ import { isCellKey } from '../../base/cell-keys.ts';
 import { fieldAt, fieldsTree, fieldWithKey } from '../../workspace/model/board-fields.ts';
 import { cellAs, decodeCell } from '../../workspace/model/cells.ts';
 import { directoryOf } from '../people/directory.ts';
-import { cellText, nameOfField } from './board/cell-text.ts';
+import { cellText, nameOfField } from './cell-text.ts';
 
 const quotedMax = 60;
 

@@ -7,7 +7,7 @@ import { listStrings } from './list-strings.ts';
 import { fieldStrings } from './field-strings.ts';
 import { listOfRows, namesakeIn, type CardTarget } from './table-list.ts';
 import { titleFieldId } from '../../workspace/model/board-fields.ts';
-import { typeNames } from './board/cell-strings.ts';
+import { typeNames } from './cell-strings.ts';
 import type { FieldColumn } from './field-columns.ts';
 
 /** Something that the cells leave open. */

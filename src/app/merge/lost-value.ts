@@ -9,7 +9,7 @@ import { isCellKey } from '../../base/cell-keys.ts';
 import { fieldWithKey } from '../../workspace/model/board-fields.ts';
 import { cellAs, decodeCell, isFile, isPicture, type Cell } from '../../workspace/model/cells.ts';
 import { Directory } from '../../workspace/model/people.ts';
-import { cellText, nameOfField } from '../documents/board/cell-text.ts';
+import { cellText, nameOfField } from '../documents/cell-text.ts';
 
 function textOf(value: ShownValue): string {
   if (typeof value === 'string') return value;

@@ -27,7 +27,7 @@ import { restoreDisplaced } from '../tables/restore-cells.ts';
 import { inlineOf } from './formatted.ts';
 import { lostValueOf } from './lost-value.ts';
 import { withLocalDates } from '../../ui/wall-dates.ts';
-import '../documents/board/ws-photo.ts';
+import '../images/ws-photo.ts';
 
 const strings = all.entries;
 

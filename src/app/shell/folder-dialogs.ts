@@ -13,7 +13,7 @@ import {
   type Folder,
 } from '../../workspace/model/folders.ts';
 import type { ValuesSession } from '../session/document-session.ts';
-import { documentKinds, kinds } from '../documents/by-kind.ts';
+import { documentKinds, kinds, kindOfVariant } from '../documents/by-kind.ts';
 import { addDocument } from '../../workspace/model/catalogue.ts';
 import { documentHref } from '../session/route.ts';
 import type { DocumentsSession } from '../session/space-session.ts';
@@ -75,7 +75,7 @@ async function askNewHere(session: DocumentsSession, folder: Folder): Promise<vo
   );
   if (form === undefined) return;
   const variant = form.get('kind') === 'table' ? 'table' : undefined;
-  const kind = variant ? 'board' : documentKinds.find(one => one === form.get('kind'));
+  const kind = variant ? kindOfVariant[variant] : documentKinds.find(one => one === form.get('kind'));
   if (kind === undefined) {
     await askNewFolder(session.catalogue, folder.id);
     return;

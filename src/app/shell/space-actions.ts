@@ -1,5 +1,5 @@
 /** What each command does to the shown document, or to another document in the sidebar. */
-import { documentKinds } from '../documents/by-kind.ts';
+import { documentKinds, kindOfVariant } from '../documents/by-kind.ts';
 import { load } from '../chunks.ts';
 import type { WsPage } from '../page/ws-page.ts';
 import type { CommandActions } from './commands.ts';
@@ -45,7 +45,7 @@ export function actionsOf(parts: SpaceParts, on: ListedDocument | undefined): Co
   };
   const writing: CommandActions = {
     ...Object.fromEntries(documentKinds.map(kind => [`new-${kind}`, () => navigation.create(kind)])),
-    'new-table': () => navigation.create('board', 'table'),
+    'new-table': () => navigation.create(kindOfVariant.table, 'table'),
     'convert-table': onTable('convertTable'),
     import: () => void holdTyping(load.beside()).then(() => rail().chooseFiles()),
     'import-folder': () => void holdTyping(load.beside()).then(() => rail().chooseFolder()),

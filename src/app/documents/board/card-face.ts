@@ -4,7 +4,7 @@ import { type Board, type Card, boardTree, ownCellsOf } from '../../../workspace
 import type { Field } from '../../../workspace/model/board-fields.ts';
 import { shorten } from '../../../base/shorten.ts';
 import { fieldStrings } from '../field-strings.ts';
-import { cellText, nameOfField } from './cell-text.ts';
+import { cellText, nameOfField } from '../cell-text.ts';
 import { strings } from './strings.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { cleanTitle } from '../../../base/values.ts';

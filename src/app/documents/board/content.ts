@@ -33,7 +33,7 @@ import type { OpId } from '../../../crdt/context.ts';
 import { adoptFields, markAsTable, type Field } from '../../../workspace/model/board-fields.ts';
 import { textOfCell } from '../../../workspace/model/cells.ts';
 import { groupsOf } from '../in-pieces.ts';
-import { cellText, nameOfField } from './cell-text.ts';
+import { cellText, nameOfField } from '../cell-text.ts';
 import { cellsAsJson, fieldAsJson } from './fields-json.ts';
 import { strings } from './strings.ts';
 import { nameOf } from '../../../ui/names.ts';

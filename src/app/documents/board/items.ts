@@ -13,7 +13,7 @@ import { boardTree, cardReader, type BoardContext, type Card } from '../../../wo
 import { fieldAt, fieldsTree, readFields } from '../../../workspace/model/board-fields.ts';
 import type { Document } from '../../../crdt/document/document.ts';
 import { describeCells } from './card-face.ts';
-import { cellStrings } from './cell-strings.ts';
+import { cellStrings } from '../cell-strings.ts';
 import { strings } from './strings.ts';
 import { cardFields, searchable } from '../../../workspace/model/fields.ts';
 import { shownFields } from '../shown-fields.ts';

@@ -20,7 +20,7 @@ import type { Directory } from '../../../workspace/model/people.ts';
 import { addToReview } from '../../../workspace/model/review.ts';
 import type { Editing } from '../editing.ts';
 import { withPictureStored } from './cell-files.ts';
-import { nameOfField } from './cell-text.ts';
+import { nameOfField } from '../cell-text.ts';
 
 export interface TableField extends Pick<Field, 'id' | 'type' | 'choices' | 'hasTime' | 'isPrefilled'> {
   /** In the page's language. */

@@ -25,14 +25,14 @@ import { Directory } from '../../../workspace/model/people.ts';
 import { fileElement } from '../../attachments/entrance.ts';
 import type { Editing } from '../editing.ts';
 import { chooseFile, readCellFile } from './cell-files.ts';
-import { cellStrings as strings } from './cell-strings.ts';
-import { cellText, textToEdit, typedNumber } from './cell-text.ts';
+import { cellStrings as strings } from '../cell-strings.ts';
+import { cellText, textToEdit, typedNumber } from '../cell-text.ts';
 import { asStored, peopleToChoose } from './people-to-choose.ts';
 import { Suggestions } from './suggestions.ts';
 import { textsInUse, type EnteredValue, type TableField } from './table-field.ts';
 import { styles } from './ws-field.styles.ts';
 import '../../people/ws-avatar.ts';
-import './ws-photo.ts';
+import '../../images/ws-photo.ts';
 
 const suggestionsMax = 4;
 /** With more, the rest are behind a button. */

@@ -22,7 +22,7 @@ const trello = {
 
 test.each([
   ['a.docx', zipSync({ 'word/document.xml': strToU8(word) }), '**Rope**', []],
-  ['a.xlsx', new Uint8Array(await sheet.arrayBuffer()), '- Rope\n\n  Price: 3', []],
+  ['a.xlsx', new Uint8Array(await sheet.arrayBuffer()), '| Name | Price |\n| --- | --- |\n| Rope | 3 |', []],
   ['a.json', strToU8(JSON.stringify(trello)), '## Doing\n\n- Rope (sea)', []],
   [
     'a.md',

@@ -10,14 +10,14 @@ import {
   isPicture,
   type Cell,
 } from '../../../../workspace/model/cells.ts';
-import { cellStrings } from '../cell-strings.ts';
-import { cellText } from '../cell-text.ts';
+import { cellStrings } from '../../cell-strings.ts';
+import { cellText } from '../../cell-text.ts';
 import type { TableField } from '../table-field.ts';
 import type { CellMark } from './marks.ts';
 import type { ShownTable } from './shown-table.ts';
 import { strings } from './strings.ts';
 import '../../../people/ws-avatar.ts';
-import '../ws-photo.ts';
+import '../../../images/ws-photo.ts';
 
 /** No column is wide enough for more. */
 const shownLengthMax = 300;

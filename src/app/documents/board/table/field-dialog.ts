@@ -19,8 +19,8 @@ import {
 } from '../../../../workspace/model/board-fields.ts';
 import { cellAs, fieldTypes, type FieldType } from '../../../../workspace/model/cells.ts';
 import type { Editing } from '../../editing.ts';
-import { typeNames } from '../cell-strings.ts';
-import { nameOfField } from '../cell-text.ts';
+import { typeNames } from '../../cell-strings.ts';
+import { nameOfField } from '../../cell-text.ts';
 import type { TableField } from '../table-field.ts';
 import { strings as all } from './strings.ts';
 

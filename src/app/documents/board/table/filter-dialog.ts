@@ -4,7 +4,7 @@ import { askFor } from '../../../../ui/ask.ts';
 import { inThisCentury } from '../../../../ui/today.ts';
 import { dayText } from '../../../../ui/wall-dates.ts';
 import type { Editing } from '../../editing.ts';
-import { textToEdit, typedNumber } from '../cell-text.ts';
+import { textToEdit, typedNumber } from '../../cell-text.ts';
 import { textsInUse, type TableField } from '../table-field.ts';
 import { strings as all } from './strings.ts';
 import type { Condition, Filter } from './view.ts';

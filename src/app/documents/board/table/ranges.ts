@@ -8,7 +8,7 @@ import { together } from '../../../../workspace/model/edits.ts';
 import { listOf, valuesOf } from '../../json-values.ts';
 import { rowsMax } from '../../list.ts';
 import { withoutFormulaGuard } from '../../table-rows.ts';
-import { textToEdit } from '../cell-text.ts';
+import { textToEdit } from '../../cell-text.ts';
 import { asStored, peopleToChoose } from '../people-to-choose.ts';
 import { accepts, cellOf, type TableField } from '../table-field.ts';
 import { addRow, type ShownTable } from './shown-table.ts';

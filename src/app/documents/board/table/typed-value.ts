@@ -5,7 +5,7 @@ import { comparableName } from '../../../../workspace/model/board-fields.ts';
 import { readTick, type CellValue } from '../../../../workspace/model/cells.ts';
 import type { StoredPerson } from '../../../../workspace/model/people.ts';
 import { readMoment } from '../../cell-values.ts';
-import { typedNumber } from '../cell-text.ts';
+import { typedNumber } from '../../cell-text.ts';
 import type { TableField } from '../table-field.ts';
 
 /** `people`: those whom a name may mean. */

@@ -8,15 +8,15 @@ import { base, hues } from '../../../../ui/base.styles.ts';
 import { tell } from '../../../../ui/tell.ts';
 import { isFile, isPicture, textOfCell } from '../../../../workspace/model/cells.ts';
 import { strings as changeStrings } from '../../change-strings.ts';
-import { cellStrings } from '../cell-strings.ts';
-import { cellText } from '../cell-text.ts';
+import { cellStrings } from '../../cell-strings.ts';
+import { cellText } from '../../cell-text.ts';
 import { strings as boardStrings } from '../strings.ts';
 import { cellOf } from '../table-field.ts';
 import { RowWindow } from './row-window.ts';
 import type { Row } from './rows.ts';
 import type { ShownTable } from './shown-table.ts';
 import { strings } from './strings.ts';
-import '../ws-photo.ts';
+import '../../../images/ws-photo.ts';
 import { exactNumberOf } from '../../../../ui/format.ts';
 
 const rowPx = 64;

@@ -1,6 +1,6 @@
 /** UI strings for the fields of a board and their values. */
-import { t } from '../../../ui/messages.ts';
-import type { FieldType } from '../../../workspace/model/cells.ts';
+import { t } from '../../ui/messages.ts';
+import type { FieldType } from '../../workspace/model/cells.ts';
 
 export const typeNames: Readonly<Record<FieldType, string>> = {
   text: t('cells.type.text', 'Text'),

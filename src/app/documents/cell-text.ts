@@ -1,18 +1,18 @@
 /** Fields and cells as text, in the page's language. */
-import { exactNumberOf } from '../../../ui/format.ts';
-import { nameOf } from '../../../ui/names.ts';
-import { today } from '../../../ui/today.ts';
-import { clockText, dayText, dayWithoutYear } from '../../../ui/wall-dates.ts';
-import { titleFieldId, type Field } from '../../../workspace/model/board-fields.ts';
+import { exactNumberOf } from '../../ui/format.ts';
+import { nameOf } from '../../ui/names.ts';
+import { today } from '../../ui/today.ts';
+import { clockText, dayText, dayWithoutYear } from '../../ui/wall-dates.ts';
+import { titleFieldId, type Field } from '../../workspace/model/board-fields.ts';
 import {
   isPerson,
   textOfCell,
   type Cell,
   type CellValue,
   type FieldType,
-} from '../../../workspace/model/cells.ts';
-import { readNumber, type DecimalMark } from '../../../workspace/model/numbers.ts';
-import { fieldStrings } from '../field-strings.ts';
+} from '../../workspace/model/cells.ts';
+import { readNumber, type DecimalMark } from '../../workspace/model/numbers.ts';
+import { fieldStrings } from './field-strings.ts';
 import { cellStrings } from './cell-strings.ts';
 
 export function nameOfField({ id, name, label }: Field): string {

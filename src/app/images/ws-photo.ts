@@ -1,9 +1,9 @@
 /** The picture in a cell. It is a blank tile until it has arrived. */
 import { LitElement, css, html, nothing } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { Following } from '../../../ui/following.ts';
-import { imageIdOf, ImageStore } from '../../images/image-store.ts';
-import type { DocumentsSession } from '../../session/space-session.ts';
+import { Following } from '../../ui/following.ts';
+import { imageIdOf, ImageStore } from './image-store.ts';
+import type { DocumentsSession } from '../session/space-session.ts';
 
 @customElement('ws-photo')
 export class WsPhoto extends LitElement {

@@ -36,9 +36,9 @@ async function ofExport(library, name, kB) {
 
 export default [
   ofApp('first editable page', firstPage, 377),
-  ofApp('offline copy', offlineCopy, 2054),
-  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 297),
-  ...catalogues.map(file => ofApp(file, [file], 48)),
+  ofApp('offline copy', offlineCopy, 2094),
+  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 301),
+  ...catalogues.map(file => ofApp(file, [file], 50)),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),
   await ofExport('space', 'openSpace', 224),

@@ -4,7 +4,7 @@ import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { axeSource, faultsOf } from '../support/axe.ts';
 import { expect, test } from '../support/test.ts';
 import { Writer } from '../support/writer.ts';
-import { addField, importCsv, photoOf, sightings } from './records.ts';
+import { addField, importCsv, importFile, photoOf, sightings } from './records.ts';
 
 async function open(browser: Browser, url: string, name: string, options: BrowserContextOptions = {}) {
   const context = await browser.newContext({
@@ -176,6 +176,29 @@ test('a page’s table becomes a table of its own, of which only the visible row
   expect(new Set(heights)).toEqual(new Set([36]));
   expect((await rowsOf(page)).length).toBeLessThan(40);
   expect(await ana.text()).toMatch(/^# Yields\n\n\[Yields\]\(peerloom:\w+\)\n\nEnd$/);
+});
+
+test('a table that is exported as JSON comes into another space with its values and its photo @rest', async ({
+  browser,
+  server,
+}) => {
+  const { page } = await open(browser, server.url, 'Ana');
+  await importCsv(page, sightings);
+  await addField(page, 'Photo', 'Photo or file');
+  const chooser = page.waitForEvent('filechooser');
+  await page.locator('[data-row="0"] .cell').last().dblclick();
+  await (await chooser).setFiles(await photoOf(page, 'teal'));
+  await expect(page.getByRole('grid').getByRole('img', { name: 'teal.png' })).toBeVisible();
+  await page.getByRole('button', { name: 'Export…' }).click();
+  await page.getByRole('radio', { name: 'JSON' }).check();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  const buffer = await readFile(await (await download).path());
+
+  const { page: other } = await open(browser, server.url, 'Bo');
+  await importFile(other, { name: 'Sightings.json', mimeType: 'application/json', buffer });
+  await expect(other.getByRole('grid').getByRole('img', { name: 'teal.png' })).toBeVisible();
+  expect(await rowsOf(other)).toEqual(await rowsOf(page));
 });
 
 test('a cell that changed meanwhile shows its former value, also in the row’s history @rest', async ({

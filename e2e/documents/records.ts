@@ -10,11 +10,18 @@ Curlew,2027-01-10 08:24,Saltings,56,yes,"yellow ring, left leg"
 Little egret,2027-01-10 09:12,Saltings,7,,feeding on the tide line
 `;
 
-export async function importCsv(page: Page, text: string): Promise<void> {
+export async function importFile(
+  page: Page,
+  file: { name: string; mimeType: string; buffer: Buffer },
+): Promise<void> {
   await page.getByRole('button', { name: 'New document' }).click();
   const chooser = page.waitForEvent('filechooser');
   await page.getByRole('menuitem', { name: 'Import…' }).click();
-  await (await chooser).setFiles({ name: 'Sightings.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
+  await (await chooser).setFiles(file);
+}
+
+export async function importCsv(page: Page, text: string): Promise<void> {
+  await importFile(page, { name: 'Sightings.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
   await page.getByRole('button', { name: /^Add \d+ rows/ }).click();
   await expect(page.getByRole('grid')).toBeVisible();
 }

@@ -31,6 +31,8 @@ test('a table of sightings', async ({ browser, server }) => {
     await expect(cell(2 * row + 1, 7).getByRole('img')).toBeVisible();
   }
 
+  await expect(page.getByText('“Sightings” is here.')).toBeHidden();
+
   await page.setViewportSize({ width: 390, height: 760 });
   await page.getByRole('list', { name: 'Rows' }).waitFor();
   await shoot(page, 'list');

@@ -120,7 +120,7 @@ describe('keyboard', () => {
       await userEvent.keyboard('{Enter}');
       await expectFocus(page.getByRole('menuitem', { name: 'Page' }));
       await userEvent.keyboard('{ArrowUp}');
-      await expectFocus(page.getByRole('menuitem', { name: 'New folder…' }));
+      await expectFocus(page.getByRole('menuitem', { name: 'Import…' }));
       await userEvent.keyboard('{Escape}');
       await expectFocus(button);
     },

@@ -79,7 +79,7 @@ export function listOfRows(
   }
   const isTodoist = names[0] === 'TYPE' && names[1] === 'CONTENT';
   // Todoist and our own export write Markdown into their cells.
-  const isMarkdown = isTodoist || names.join().startsWith('Column,Card,Note,Tags,People');
+  const isMarkdown = isTodoist || names.toSpliced(1, 1).join().startsWith('Column,Note,Tags,People');
   const tasks = isTodoist ? body.filter(([type]) => type === 'task').map(row => row.with(0, '')) : body;
   const columns = fieldColumnsOf(names, tasks, layout, target);
   const undecided = [...columns].filter(([at, { doubt }]) => doubt && layout.readings?.[at] === undefined);

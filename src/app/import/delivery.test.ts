@@ -58,9 +58,7 @@ test.each(tables)(
     const { session, outcome } = await deliver([brought(path, bytes)]);
     const { columns } = readBoard(session.valuesOf(outcome.documents[0]!.documentId).document);
     expect(columns.flatMap(column => column.cards.map(({ title }) => title))).toEqual(cards);
-    expect(strFromU8(await exported(session, outcome.documents[0]!, 'csv'))).toBe(
-      `Column,Card,Note,Tags,People\r\n${csv}\r\n`,
-    );
+    expect(strFromU8(await exported(session, outcome.documents[0]!, 'csv'))).toBe(`${csv}\r\n`);
   },
 );
 

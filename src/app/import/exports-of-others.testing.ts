@@ -232,7 +232,7 @@ export const samples: readonly Sample[] = [
   },
 ];
 
-/** Each becomes a board; `cards`: what it has afterwards; `csv`: the rows with which it leaves. */
+/** Each becomes a board; `cards`: what it has afterwards; `csv`: the lines with which it leaves. */
 export const tables: readonly {
   readonly from: string;
   readonly path: string;
@@ -245,27 +245,27 @@ export const tables: readonly {
     path: 'Packliste.csv',
     bytes: windows('windows-1252', 'Gegenstand;Preis\nZelt;89,90\nGrüne Schnüre;4,50\n'),
     cards: ['Zelt', 'Grüne Schnüre'],
-    csv: 'To do,Zelt,"Preis: 89,90",,\r\nTo do,Grüne Schnüre,"Preis: 4,50",,',
+    csv: 'Gegenstand,Preis\r\nZelt,89.9\r\nGrüne Schnüre,4.5',
   },
   {
     from: 'Excel: Unicode text',
     path: 'Packing.txt.tsv',
     bytes: Uint8Array.from([0xff, 0xfe, ...windows('utf-16le', 'Name\tCount\nTent\t1\n"Rope, 12 m"\t2\n')]),
     cards: ['Tent', 'Rope, 12 m'],
-    csv: 'To do,Tent,Count: 1,,\r\nTo do,"Rope, 12 m",Count: 2,,',
+    csv: 'Name,Count\r\nTent,1\r\n"Rope, 12 m",2',
   },
   {
     from: 'Google Sheets',
     path: 'Tasks - Sheet1.csv',
     bytes: strToU8('Task,Status,Notes\nPaint,Doing,"two\nlines"\nSand,Done,'),
     cards: ['Paint', 'Sand'],
-    csv: 'Doing,Paint,"two\nlines",,\r\nDone,Sand,,,',
+    csv: 'Column,Card,Note,Tags,People\r\nDoing,Paint,"two\nlines",,\r\nDone,Sand,,,',
   },
   {
     from: 'Trello',
     path: 'board.csv',
     bytes: strToU8('Card ID,Card Name,Labels,List Name\r\n1,Ферма,"green, sea",Doing\r\n2,Lac,,Done\r\n'),
     cards: ['Ферма', 'Lac'],
-    csv: 'Doing,Ферма,Card ID: 1,"sea, green",\r\nDone,Lac,Card ID: 2,,',
+    csv: 'Column,Card Name,Note,Tags,People,Card ID\r\nDoing,Ферма,,"sea, green",,1\r\nDone,Lac,,,,2',
   },
 ];

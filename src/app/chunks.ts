@@ -75,7 +75,7 @@ export const load = {
   editing: () => import('./documents/editing.ts'),
   exportFiles: () => import('./export/files.ts'),
   /** Exporting a page's table, or turning it into a document. */
-  pageTable: () => import('./documents/page-table.ts'),
+  pageTable: () => import('./export/page-table.ts'),
   find: () => import('./editor/find.ts'),
   /** In a space that has a guest link, or gets one. */
   guests: () => import('./guests/guests.ts'),

@@ -3,7 +3,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { csvOf } from '../../workspace/export/csv.ts';
 import { localMoment } from '../../ui/today.ts';
-import { sheetOf } from './page-table.ts';
+import { sheetOf } from '../export/page-table.ts';
 import { fieldColumnOf } from './field-columns.ts';
 import { rowsOfFile } from './list.ts';
 import { workbookOf } from './spreadsheets.ts';

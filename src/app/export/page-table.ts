@@ -14,20 +14,20 @@ import { cellAs } from '../../workspace/model/cells.ts';
 import { addressOfTarget } from '../../workspace/text/address.ts';
 import { shownInline } from '../../workspace/text/shown-text.ts';
 import { sessionAround } from '../attachments/open-files.ts';
-import { writeContent } from './document-writer.ts';
-import { fieldColumnOf } from './field-columns.ts';
-import { fitItems } from './list-limits.ts';
-import { fileNameOf } from './markdown-files.ts';
-import { column, type Layout, type Rows } from './table-layout.ts';
-import { cardReader } from './table-reader.ts';
-import { previewCells } from './ws-paste-preview.ts';
+import { writeContent } from '../documents/document-writer.ts';
+import { fieldColumnOf } from '../documents/field-columns.ts';
+import { fitContent } from '../documents/list-limits.ts';
+import { fileNameOf } from '../documents/markdown-files.ts';
+import { column, type Layout, type Rows } from '../documents/table-layout.ts';
+import { cardReader } from '../documents/table-reader.ts';
+import { previewCells } from '../documents/ws-paste-preview.ts';
 import { caretCell, ordersField } from '../editor/preview/tables.ts';
 import { markdownOfCell, tableIn, type Table } from '../editor/table-cells.ts';
 import { structural } from '../editor/table-edits.ts';
 import { documentHref } from '../session/route.ts';
-import { saveFile } from '../export/save-file.ts';
+import { saveFile } from './save-file.ts';
 import { pageTableStrings as strings } from './page-table-strings.ts';
-import { strings as exportStrings } from '../export/strings.ts';
+import { strings as exportStrings } from './strings.ts';
 
 /** Also one that is too large to be drawn. If the caret is in none, the page's only one. */
 function tableAt(state: EditorState): Table | undefined {
@@ -96,7 +96,7 @@ export async function exportTable(view: EditorView): Promise<void> {
     >`,
   );
   if (form === undefined) return;
-  const { csvOf, workbookOf } = await import('./spreadsheets.ts');
+  const { csvOf, workbookOf } = await import('../documents/spreadsheets.ts');
   const sheet = sheetOf(name, rows);
   if (form.get('format') === 'csv')
     await saveFile(fileNameOf(name, 'csv'), new Blob([csvOf(sheet)], { type: 'text/csv' }));
@@ -120,20 +120,16 @@ export async function convertTable(view: EditorView): Promise<void> {
   if (layout === undefined) return;
   const { items, form } = reader.read({ rows, strayQuotes: [] }, layout);
   const documentId = newDocumentId(crypto.getRandomValues(new Uint8Array(16)));
-  await writeContent(session, documentId, {
-    kind: 'list',
-    items,
-    form: form ?? { fields: [], titleName: rows[layout.header]?.[0] ?? '' },
-  });
-  session.catalogue.transact(catalogue => addDocument(catalogue, documentId, 'board', name));
+  const titleName = rows[layout.header]?.[0] ?? '';
+  const content = { kind: 'list', items, form: form ?? { fields: [], titleName } } as const;
+  const kind = await writeContent(session, documentId, content);
+  session.catalogue.transact(catalogue => addDocument(catalogue, documentId, kind, name));
   const text = view.state.doc.toString();
   const from = text.indexOf(markdown);
   const to = from + markdown.length;
   const isUnchanged = from !== -1 && from === text.lastIndexOf(markdown) && !text.startsWith('\n|', to);
   const isWhole =
-    layout.skipped.length === 0 &&
-    !layout.roles.includes('skip') &&
-    fitItems('board', items).cuts.length === 0;
+    layout.skipped.length === 0 && !layout.roles.includes('skip') && fitContent(content).cuts.length === 0;
   if (isUnchanged && isWhole && view.dom.isConnected) {
     view.dispatch({
       changes: { from, to },

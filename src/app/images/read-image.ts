@@ -41,7 +41,9 @@ async function sizedSvg(file: Blob): Promise<Blob> {
   const [tag = ''] = /<svg\b[^>]*>/i.exec(text) ?? [];
   const [, width, height] =
     /\sviewBox\s*=\s*["']\s*[-\d.e]+[\s,]+[-\d.e]+[\s,]+([\d.e]+)[\s,]+([\d.e]+)/i.exec(tag) ?? [];
-  const isSized = /\swidth\s*=\s*["']\s*[\d.]+(px)?\s*["']/i.test(tag) && /\sheight\s*=/i.test(tag);
+  const isSized =
+    /\s(?:width|height)\s*=\s*["']\s*[\d.]+(?:px|pt|pc|mm|cm|in|e[mx])?\s*["']/i.test(tag) &&
+    !/\s(?:width|height)\s*=\s*["'][^"']*%/i.test(tag);
   if (width === undefined || height === undefined || isSized) return file;
   const sized = tag.replace(/\s(width|height)\s*=\s*("[^"]*"|'[^']*')/gi, '');
   return new Blob(

@@ -207,8 +207,16 @@ test('an SVG with an aspect ratio and no size is as large as it says, and runs n
   const { bytes, info } = await shrunk(utf8(svg), 'image/svg+xml');
   expect([info.width, info.height]).toEqual([640, 200]);
   expect((await dotAt(bytes, 0.2, 0.5))[0]).toBeGreaterThan(200);
-  expect((await dotAt(bytes, 0.8, 0.5))[3]).toBe(0);
+  expect(Math.min(...(await dotAt(bytes, 0.8, 0.5)))).toBeGreaterThan(250);
   expect('harmed' in globalThis).toBe(false);
+});
+
+test('an SVG keeps its millimetres, and white lines get a dark background', async () => {
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="254mm" height="127mm" viewBox="0 0 20 10"><path d="M0 1H20" stroke="#fff"/></svg>`;
+  const { bytes, info } = await shrunk(utf8(svg), 'image/svg+xml');
+  expect([info.width, info.height]).toEqual([960, 480]);
+  const [grey, , , alpha] = await dotAt(bytes, 0.5, 0.8);
+  expect([grey! < 60, alpha]).toEqual([true, 255]);
 });
 
 describe('animated pictures', () => {

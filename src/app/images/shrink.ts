@@ -45,8 +45,28 @@ async function readHere(file: Blob): Promise<Shrunk> {
 function bitmapOf({ image, width, height }: ReadImage): Promise<ImageBitmap> {
   if (!image.src.startsWith('data:image/svg')) return createImageBitmap(image);
   const canvas = new OffscreenCanvas(width, height);
-  canvas.getContext('2d')?.drawImage(image, 0, 0, width, height);
+  const context = canvas.getContext('2d');
+  if (context === null) return createImageBitmap(canvas);
+  context.drawImage(image, 0, 0, width, height);
+  context.globalCompositeOperation = 'destination-over';
+  context.fillStyle = backgroundFor(canvas);
+  context.fillRect(0, 0, width, height);
   return createImageBitmap(canvas);
+}
+
+/** A drawing without a background would vanish in one of the themes. It gets white, unless white would hide it. */
+function backgroundFor(drawing: OffscreenCanvas): string {
+  const side = 256;
+  const sample = new OffscreenCanvas(side, side).getContext('2d');
+  sample?.drawImage(drawing, 0, 0, side, side);
+  const pixels = sample?.getImageData(0, 0, side, side).data ?? [];
+  let [ink, darkInk] = [0, 0];
+  for (let at = 0; at < pixels.length; at += 4) {
+    const [red = 0, green = 0, blue = 0, alpha = 0] = pixels.slice(at, at + 4);
+    ink += alpha;
+    if (0.3 * red + 0.59 * green + 0.11 * blue < 200) darkInk += alpha;
+  }
+  return darkInk < ink / 500 ? '#222' : '#fff';
 }
 
 /** After this long without a picture, the Worker ends. */

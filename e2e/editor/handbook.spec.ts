@@ -12,7 +12,7 @@ const files = {
   'Start.md': `# Start\n\n${filler}See [Fees](Club/Rules.md#fees) and [Rules](Club/).\n\n| a |\n| - |\n| [keys](Club/Rules.md#keys) |\n\n${filler}`,
   'Club/Rules.md': `# Rules\n\n## Boats\n\n${filler}## Fees\n\n${filler}## Keys\n\n[up](#boats)\n\n${filler}`,
   'Club/README.md': '# Club\n',
-  'Tech/Sensor.md': `# Sensor\n\n\`\`\`py\n${code}\n\`\`\`\n\nIt costs $5 and $10, and $Q = h_0^b$, not $\\nope$.\n\n$$\na\n+ \\frac{1}{2}\n$$\n\n> [!WARNING]\n> Never in rain.\n\n![plan](plan.svg)\n`,
+  'Tech/Sensor.md': `# Sensor\n\n\`\`\`py\n${code}\n\`\`\`\n\nIt costs $5 and $10, and $\\overline{Q} = h_0^b$, not $\\nope$.\n\n$$\na\n+ \\frac{1}{2}\n$$\n\n> [!WARNING]\n> Never in rain.\n\n![plan](plan.svg)\n`,
   'Tech/plan.svg':
     '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 90 40"><script>fetch("/ran")</script><image href="/fetched"/><circle cx="20" cy="20" r="15"/><foreignObject width="90" height="40"><p xmlns="http://www.w3.org/1999/xhtml">Weir</p></foreignObject></svg>',
 };
@@ -147,6 +147,9 @@ test('code, formulas, callouts and SVG are finished in the editor, for reading a
     await expect(root.locator('.code-head')).toHaveAttribute('data-language', 'Python');
     await expect(root.locator('math')).toHaveCount(2);
     await expect(root.locator('math[display=block] mfrac')).toBeVisible();
+    await expect(root.locator('menclose')).not.toHaveCSS('border-top-width', '0px');
+    const fonts = () => [...document.fonts].flatMap(font => (font.status === 'loaded' ? font.family : []));
+    await expect.poll(async () => (await root.page().evaluate(fonts)).join()).toContain('STIX Two Math');
     await expect(root).toContainText('It costs $5 and $10, and');
     await expect(root).toContainText('$\\nope$ Unsupported function name');
     await expect(root.locator('.callout-title')).toHaveText('Warning');
@@ -240,10 +243,16 @@ test('among 1,000 documents the sidebar reveals the open one, and keeps its cont
 
 test('TeX is stored as it is typed, and prices stay text', async ({ context, server }) => {
   const ana = await Writer.open(context, server.url);
-  const text = 'Sum\n$\\alpha*b*c_1$ for $5 and $10\n\n$$\n\\frac{a}{b} \\\\\n+ c*d*e\n=\n$$\nend';
+  const text =
+    'Sum\n$\\alpha*b*c_1$ for $5 and $10\n\n$$\n\\frac{a}{b} \\\\\n+ c*d*e\n=\n$$\nand\n$$\n\\frac{c}{d}\n- e\n$$\nend ($) or ($)';
   await ana.type(text);
   await ana.shows(text);
-  await expect(ana.editor.locator('math')).toHaveCount(2);
+  await expect(ana.editor.locator('math')).toHaveCount(3);
+
+  await ana.type('\n/formula\n\\sqrt{x}');
+  await ana.append('\n/callout\nThin ice');
+  await ana.shows(`${text}\n\n$$\n\\sqrt{x}\n$$\n\n> [!NOTE]\n> Thin ice`);
+  await expect(ana.editor.locator('.callout-title')).toHaveText('Note');
 });
 
 test('the sidebar pins, collapses and keeps its width @rest', async ({ context, server }) => {

@@ -49,9 +49,9 @@ const PAGE_MODULES = [
   'app/runtime/carried-changes.ts',
 ];
 const PAGE_ASSETS = /^index\.html$|^icon\.svg$|\.css$|\/commit\.worker-|-latin-wght-normal-/;
-/** Fonts beyond Latin are cached when somebody first writes in them. The Lab has its own worker. */
+/** Fonts for other scripts and for mathematics are cached when they are first used. The Lab has its own worker. */
 const CACHED =
-  /^(?!(?:assets\/)?lab[-.]|sw\.js$).*(?:\.(?:js|json|css|html|svg|png|webmanifest)|-latin-.*\.woff2)$/;
+  /^(?!(?:assets\/)?lab[-.]|sw\.js$).*(?:\.(?:js|json|css|html|svg|png|webmanifest)|-latin-wght-.*\.woff2)$/;
 
 function chunksOfPage(bundle: Rolldown.OutputBundle): Set<string> {
   const chunks = Object.values(bundle).filter(file => file.type === 'chunk');

@@ -19,7 +19,7 @@ import { linkStrings } from '../links/strings.ts';
 import { codeOf } from './preview/code-text.ts';
 import { loadLanguage, tokensOf, type Token } from '../technical/highlight.ts';
 import { languageName } from '../technical/languages.ts';
-import { technicalStyles } from '../technical/styles.ts';
+import { mathStyles, technicalStyles } from '../technical/styles.ts';
 
 class Head extends WidgetType {
   readonly #name: string;
@@ -87,10 +87,10 @@ class CodeBlocks {
 
   constructor(view: EditorView) {
     this.#view = view;
-    const { styleSheet } = technicalStyles;
     const { root } = view;
-    if (styleSheet && !root.adoptedStyleSheets.includes(styleSheet))
-      root.adoptedStyleSheets = [...root.adoptedStyleSheets, styleSheet];
+    for (const { styleSheet } of [mathStyles, technicalStyles])
+      if (styleSheet && !root.adoptedStyleSheets.includes(styleSheet))
+        root.adoptedStyleSheets = [...root.adoptedStyleSheets, styleSheet];
     // Carets and selections are drawn outside the box.
     view.contentDOM.addEventListener(
       'scroll',

@@ -26,6 +26,8 @@ export const icons = {
   picture: icon(svg`<path d="M3 4h18v16H3zM6 20l10-9 5 5M8 9h.01"/>`),
   file: icon(svg`<path d="M14 3H5v18h14V8zM14 3v5h5"/>`),
   code: icon(svg`<path d="m16 18 6-6-6-6M8 6l-6 6 6 6"/>`),
+  formula: icon(svg`<path d="M18 7V5H6l6 7-6 7h12v-2"/>`),
+  callout: icon(svg`<path d="M4 5h16v14H4zM12 8v5M12 16h.01"/>`),
   line: icon(svg`<path d="M3 12h18"/>`),
   text: icon(svg`<path d="M5 7V4h14v3M12 4v16M9 20h6"/>`),
 };

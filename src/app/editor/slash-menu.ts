@@ -61,6 +61,8 @@ function blocks(state: EditorState): BlockChoice[] {
     ...(picture ? [choiceOf('picture', 'objects', picture)] : []),
     ...(state.facet(attachFiles) ? [choiceOf('file', 'objects', chooseAttachments)] : []),
     choiceOf('code', 'text', block('```\n', '\n```')),
+    choiceOf('formula', 'text', block('$$\n', '\n$$')),
+    choiceOf('callout', 'text', block('> [!NOTE]\n> ')),
     choiceOf('line', 'text', block('---\n')),
     ...styles.slice(0, 1),
   ];

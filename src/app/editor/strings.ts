@@ -19,6 +19,8 @@ export const labels = {
   picture: t('editor.action.picture', 'Picture'),
   file: t('editor.action.file', 'File'),
   code: t('editor.action.code', 'Code'),
+  formula: t('editor.action.formula', 'Formula'),
+  callout: t('editor.action.callout', 'Callout'),
   line: t('editor.action.line', 'Line'),
   addRowAbove: t('editor.action.addRowAbove', 'Add row above'),
   addRowBelow: t('editor.action.addRowBelow', 'Add row below'),
@@ -63,6 +65,8 @@ export const synonyms = {
   picture: t('editor.synonyms.picture', 'photo image img screenshot camera'),
   file: t('editor.synonyms.file', 'attachment upload pdf video audio'),
   code: t('editor.synonyms.code', 'snippet monospace'),
+  formula: t('editor.synonyms.formula', 'equation maths math tex latex'),
+  callout: t('editor.synonyms.callout', 'note tip warning box admonition'),
   line: t('editor.synonyms.line', 'divider separator horizontal rule hr'),
 };
 

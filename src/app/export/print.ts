@@ -14,6 +14,7 @@ import './print.css';
 import { headTitleLine } from '../page/title-line.ts';
 import { finishBlocks } from '../technical/finish.ts';
 import '../../ui/technical.css';
+import { fitToPaper } from '../technical/formula.ts';
 
 let sheet: HTMLElement | undefined;
 /** Its code has colours, and its formulas are typeset. */
@@ -40,12 +41,15 @@ export function layOut(
     sheet.append(Object.assign(document.createElement('small'), { textContent: page.legend }));
   document.body.append(sheet);
   // Without its chunks, code is printed in black and a formula as its source.
-  finished = finishBlocks(sheet).catch(console.error);
+  const fit = fitToPaper.bind(undefined, sheet);
+  finished = finishBlocks(sheet).then(fit, console.error);
+  fit();
 }
 
 /** Its pictures, code and formulas can be drawn. */
 export async function decoded(): Promise<void> {
   await finished;
+  await document.fonts.ready;
   const images = [...(sheet?.querySelectorAll('img') ?? [])];
   await Promise.all(images.map(image => image.decode().catch(() => undefined)));
 }

@@ -20,7 +20,7 @@ function nodesOf({ childNodes }: Node): PageNode[] {
     }
     if (!(node instanceof HTMLElement)) return [];
     if (node.matches('.code-head')) return [['header', [], node.dataset.language ?? '']];
-    if (node.matches('[class^=code-], [class^=callout], [class^=formula]'))
+    if (node.matches('[class^=code-], [class^=callout], [class^=formula], .tml-eqn'))
       return [[node.localName, nodesOf(node), node.className]];
     const href = safeHref(node.getAttribute('href') ?? '');
     if (node.localName === 'a' && href === undefined) return nodesOf(node);

@@ -6,7 +6,7 @@
 import type { DocumentId } from '../../base/ids.ts';
 import { blocksOf } from './page-elements.ts';
 import { rightToLeft } from '../editor/right-to-left.ts';
-import type { ImageStore, StoredImage } from '../images/image-store.ts';
+import type { ImageStore } from '../images/image-store.ts';
 import { headTitleLine } from './title-line.ts';
 import type { HrefOf } from '../links/address.ts';
 import { finishBlocks } from '../technical/finish.ts';
@@ -68,7 +68,7 @@ function makePlain(fragment: DocumentFragment, hasDirections: boolean): void {
 }
 
 /** A `data:` URL of the picture. */
-export function dataUrlOf({ bytes, info }: StoredImage): string {
+export function dataUrlOf({ bytes, info }: { bytes: Uint8Array; info: { type: string } }): string {
   let binary = '';
   for (let at = 0; at < bytes.length; at += 8192)
     binary += String.fromCharCode(...bytes.subarray(at, at + 8192));
@@ -81,6 +81,19 @@ body{max-width:42rem;margin:3rem auto;padding:0 1.5rem;font:17px/1.65 Georgia,se
 h1,h2,h3{line-height:1.25}pre,code{font:0.86em/1.5 ui-monospace,monospace}pre{overflow-x:auto;white-space:pre-wrap}img{max-width:100%;height:auto}
 table{border-collapse:collapse}th,td{padding:.35em .9em;border-bottom:1px solid #8884;text-align:start;vertical-align:top}[align=right]{text-align:right}[align=center]{text-align:center}
 blockquote{margin-inline:0;padding-inline-start:1.2em;border-inline-start:3px solid #8886}li:has(>input){list-style:none}li>input{margin:0;margin-inline:-1.4em .5em}sup{line-height:0}`;
+
+/** With their fonts inside. Offline, a font that was never used is left to the reader's device. */
+async function mathStylesFor(fragment: DocumentFragment): Promise<string> {
+  const { fitToPaper, styles } = await import('../technical/typeset.ts');
+  fitToPaper(fragment);
+  let text = styles;
+  for (const [address] of styles.matchAll(/(?<=url\(["']?)[^"')]+\.woff2/g)) {
+    const response = await fetch(address).catch(() => undefined);
+    const bytes = new Uint8Array(response?.ok === true ? await response.arrayBuffer() : []);
+    text = text.replace(address, dataUrlOf({ bytes, info: { type: 'font/woff2' } }));
+  }
+  return text;
+}
 
 /**
  * A whole file. Its own Content Security Policy lets nothing run and nothing load, no matter who opens it.
@@ -100,7 +113,7 @@ export async function htmlFile(
   meta({ name: 'viewport', content: 'width=device-width, initial-scale=1' });
   meta({
     'http-equiv': 'Content-Security-Policy',
-    content: "default-src 'none'; img-src data:; style-src 'unsafe-inline'",
+    content: "default-src 'none'; img-src data:; font-src data:; style-src 'unsafe-inline'",
   });
   meta({ charset: 'utf-8' });
   const hrefWithPart: HrefOf = ({ documentId, part }) => {
@@ -109,6 +122,7 @@ export async function htmlFile(
   };
   const fragment = fragmentOf(text, imageStore, hrefWithPart);
   await finishBlocks(fragment);
+  const math = fragment.querySelector('math') === null ? '' : await mathStylesFor(fragment);
   const slugs = headingsOf(text).map(({ slug }) => slug);
   for (const heading of fragment.querySelectorAll('h1, h2, h3, h4, h5, h6'))
     if (heading.textContent.trim() !== '') heading.id = slugs.shift() ?? '';
@@ -118,7 +132,7 @@ export async function htmlFile(
   // in a document that is never shown.
   const html = page.documentElement.outerHTML.replace(
     '</head>',
-    () => `<style>${style}${technicalStyles.cssText}</style></head>`,
+    () => `<style>${style}${technicalStyles.cssText}${math}</style></head>`,
   );
   return `<!doctype html>\n${html}\n`;
 }

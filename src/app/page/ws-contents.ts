@@ -1,6 +1,7 @@
 /** The headings of a long page: beside it where there is room, and otherwise behind a button. */
 import { LitElement, css, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
+import { guard } from 'lit/directives/guard.js';
 import type { DocumentId } from '../../base/ids.ts';
 import { base } from '../../ui/base.styles.ts';
 import { keysFirst } from '../../ui/keys-first.ts';
@@ -9,6 +10,9 @@ import { linkStrings } from '../links/strings.ts';
 import { headingsIn, type LinkSession } from '../links/targets.ts';
 import { documentHref } from '../session/route.ts';
 import { hasUnseen, type UnseenRanges } from '../news/unseen/unseen-ranges.ts';
+import { formulaAt } from '../../space/pages/formula-rule.ts';
+import { formulaElement } from '../technical/formula.ts';
+import { mathStyles } from '../technical/styles.ts';
 
 /** The list follows the text once typing has paused for this long. */
 const pauseMs = 700;
@@ -17,10 +21,19 @@ const headingsMin = 3;
 const longUnits = 1500;
 const rowsMax = 300;
 
+/** A title has its formulas as they are written. */
+function withFormulas(title: string): (Node | string)[] {
+  const at = [...title.matchAll(/\$/g)].find(({ index }) => formulaAt(title, index) !== undefined)?.index;
+  if (at === undefined) return [title];
+  const end = at + (formulaAt(title, at) ?? 0);
+  return [title.slice(0, at), formulaElement(title.slice(at, end)), ...withFormulas(title.slice(end))];
+}
+
 @customElement('ws-contents')
 export class WsContents extends LitElement {
   static override styles = [
     base,
+    mathStyles,
     css`
       :host {
         display: contents;
@@ -172,7 +185,7 @@ export class WsContents extends LitElement {
               aria-description=${hasUnseen(this.unseenAt, from, headings[at + 1]?.from) ? linkStrings.changed : nothing}
               .style=${`padding-inline-start: ${String(12 * (1 + level - top))}px`}
               @click=${close}
-              >${title}</a
+              >${guard([title], () => withFormulas(title))}</a
             >`,
         )}
       </nav>`;

@@ -34,7 +34,7 @@ import { documentHref, hrefIn } from '../session/route.ts';
 import type { ContentSession } from '../session/space-session.ts';
 import type { ScrollPlace } from '../editor/editor.ts';
 import { finishBlocks } from '../technical/finish.ts';
-import { technicalStyles } from '../technical/styles.ts';
+import { mathStyles, technicalStyles } from '../technical/styles.ts';
 import { hasUnseen, type UnseenRanges } from '../news/unseen/unseen-ranges.ts';
 import './ws-contents.ts';
 import { isInputMethodKey } from '../../ui/input-method.ts';
@@ -49,7 +49,7 @@ const blocksAtOnce = 500;
 
 @customElement('ws-reading')
 export class WsReading extends LitElement {
-  static override styles = [base, styles, technicalStyles];
+  static override styles = [base, styles, mathStyles, technicalStyles];
 
   @property({ attribute: false }) page: PageSession | undefined;
   /** Set if `page` is a card's note, which stands in a dialog. */

@@ -1,12 +1,15 @@
 /** Draws TeX as MathML. The typesetter loads with the first formula, which shows its source until then. */
-import type { typeset } from './typeset.ts';
+import type * as Typesetter from './typeset.ts';
 
-let loaded: typeof typeset | undefined;
+let loaded: typeof Typesetter | undefined;
 
-export async function loadTypesetter(): Promise<typeof typeset> {
-  ({ typeset: loaded } = await import('./typeset.ts'));
+export async function loadTypesetter(): Promise<typeof Typesetter> {
+  loaded = await import('./typeset.ts');
   return loaded;
 }
+
+/** Does nothing until the typesetter has loaded. */
+export const fitToPaper = (root: ParentNode): void => loaded?.fitToPaper(root);
 
 /** `written`: with its dollar signs. */
 export function formulaElement(written: string): HTMLElement {
@@ -14,7 +17,7 @@ export function formulaElement(written: string): HTMLElement {
   element.className = written.startsWith('$$') ? 'formula display' : 'formula';
   element.dataset.tex = written;
   element.textContent = written;
-  if (loaded !== undefined) loaded(element);
-  else loadTypesetter().then(draw => draw(element), console.error);
+  if (loaded !== undefined) loaded.typeset(element);
+  else loadTypesetter().then(({ typeset }) => typeset(element), console.error);
   return element;
 }

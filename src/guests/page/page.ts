@@ -5,31 +5,12 @@ import { safeHref } from '../../workspace/export/safe-href.ts';
 import type { PageNode } from '../../services/guest-links/view.ts';
 import { withAddresses } from '../../workspace/export/bare-address.ts';
 import { strings } from './strings.ts';
+import { mathOf, mathTags } from './math.ts';
 
 const blocks = /^(?:h[1-6]|p|ul|ol|blockquote|pre|div|table)$/;
 const others = /^(?:li|thead|tbody|tr|th|td|hr|br|a|em|strong|del|s|code|sup|mark)$/;
 
-const mathTags =
-  /^m(?:ath|[inos]|text|space|row|frac|sqrt|root|style|padded|phantom|su[bp]|subsup|under|over|underover|multiscripts|prescripts|table|t[rd]|enclose)$/;
-/** Those that only change a formula's layout. */
-const mathAttributes =
-  /^(?:display(?:style)?|mathvariant|stretchy|fence|form|separator|largeop|movablelimits|accent(?:under)?|[lr]space|m(?:in|ax)size|linethickness|scriptlevel|width|height|depth|columnalign|notation)$/;
-/** Boxes, and the lines of a matrix. */
-const mathStyles = /^(?:border|padding)(?:-[a-z]+){0,2}$/;
-const classes = /^(?:code-[a-z]+|formula(?: display|-error)?|callout(?:-title| callout-[a-z]+))$/;
-
-function mathOf(tag: string, children: readonly PageNode[], attributes: string): Node {
-  const element = document.createElementNS('http://www.w3.org/1998/Math/MathML', tag);
-  for (const [name, value] of new URLSearchParams(attributes))
-    if (mathAttributes.test(name) || (name === 'class' && /^tml-\w+$/.test(value)))
-      element.setAttribute(name, value);
-    else if (name === 'style')
-      for (const [, property = '', setting = ''] of value.matchAll(/([a-z-]+):([\w\s.-]+)(?:;|$)/g))
-        if (mathStyles.test(property) && !property.includes('image'))
-          element.style.setProperty(property, setting);
-  element.append(...children.map(nodeOf));
-  return element;
-}
+const classes = /^(?:code-[a-z]+|formula(?: display|-error)?|tml-eqn|callout(?:-title| callout-[a-z]+))$/;
 
 /** The head of a code block: its language, and *Copy*. */
 function codeHead(language: string): Node {
@@ -50,7 +31,7 @@ function codeHead(language: string): Node {
 function nodeOf(node: PageNode): Node | string {
   if (typeof node === 'string') return node;
   const [tag, children, detail = ''] = node;
-  if (mathTags.test(tag)) return mathOf(tag, children, detail);
+  if (mathTags.test(tag)) return mathOf(tag, children.map(nodeOf), detail);
   if (tag === 'header') return codeHead(detail);
   const element = document.createElement(blocks.test(tag) || others.test(tag) ? tag : 'span');
   const href = tag === 'a' ? safeHref(detail) : undefined;

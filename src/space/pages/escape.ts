@@ -1,12 +1,13 @@
 /** Escapes plain text for Markdown: adds backslashes wherever a character would be read as syntax. */
+import { formulaAt } from './formula-rule.ts';
 
 const signs = /[\\`*~[\]<|]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|&(?=#?\w+;)/gu;
-
-/** Two dollar signs that could enclose a formula. Prices have none. */
-const formula = /\$\$|\$[^\s$](?:[^$]*[^\s$])?\$(?![\p{L}\p{N}])/u;
 
 /** For text inside a line, a link or a cell. */
 export function escapeInline(text: string): string {
   const escaped = text.replace(signs, '\\$&');
-  return formula.test(text) ? escaped.replace(/\$/g, '\\$&') : escaped;
+  const hasFormula = [...escaped.matchAll(/\$\$?/g)].some(
+    ({ 0: sign, index }) => sign === '$$' || formulaAt(escaped, index) !== undefined,
+  );
+  return hasFormula ? escaped.replace(/\$/g, '\\$&') : escaped;
 }

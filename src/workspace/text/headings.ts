@@ -57,8 +57,10 @@ export function headingsOf(text: string): Heading[] {
  */
 export function headingLike(text: string, headings: readonly Heading[], name: string): Heading | undefined {
   const letters = (one: string): string => foldedWords(one).join('');
-  const wanted = letters(name);
-  const alike = headings.find(({ slug }) => letters(slug) === wanted);
+  // Outline begins each name with `h-`.
+  const alike = [name, name.replace(/^h-/, '')]
+    .map(letters)
+    .flatMap(wanted => headings.find(({ slug }) => letters(slug) === wanted) ?? [])[0];
   if (alike !== undefined) return alike;
   const at = Math.max(...[`{#${name}}`, `id="${name}"`, `name="${name}"`].map(one => text.indexOf(one)));
   // An anchor stands in its heading, just above it, or else in its section.

@@ -10,6 +10,7 @@ import { safeHref } from '../export/safe-href.ts';
 import { escapeMarks } from './line-marks.ts';
 import type { TextRange } from './positions.ts';
 import { markdownParser } from './syntax/parser.ts';
+import { unspaced } from '../../space/pages/formula-rule.ts';
 
 /** A bare address shows as it is stored, so it gets no backslashes. */
 export function literalInline(text: string): string {
@@ -40,9 +41,6 @@ export function literalText(text: string, beginsLine = true): string {
     .map((line, n) => (n === 0 && !beginsLine ? line : literalStart(line)))
     .join('\n');
 }
-
-/** These scripts put no space around emphasis. */
-const unspaced = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Hangul}\p{sc=Thai}]/u;
 
 /** As in `2*3*4` and `Spieler*innen`. */
 export const starsInWords = (text: string): TextRange[] =>
@@ -77,7 +75,7 @@ export function asTyped(text: string, nextNumber = 1): string {
   const tree = markdownParser.parse(text);
   const nodeAt = (at: number): SyntaxNode => tree.resolveInner(at, 1);
   const isVerbatim = (at: number): boolean =>
-    /Code|URL|HTML|Comment|FrontMatter|LinkTitle/.test(nodeAt(at).name);
+    /Code|Formula|URL|HTML|Comment|FrontMatter|LinkTitle/.test(nodeAt(at).name);
   const escapes = new Set<number>();
   for (const { from, to } of starsInWords(text)) {
     const { name, parent } = nodeAt(from);

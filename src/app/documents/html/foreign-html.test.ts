@@ -199,10 +199,23 @@ test.each([
 
 test.for([
   ['<p>10<sup>6</sup> l of CO<sub>2</sub></p>', '10⁶ l of CO₂'],
-  ['<p>Take 1<math><mfrac><mn>3</mn><mn>4</mn></mfrac></math> l</p>', 'Take 1 3/4 l'],
+  ['<p>Take 1<math><mfrac><mn>3</mn><mn>4</mn></mfrac></math> l</p>', 'Take 1<!---->$\\frac{3}{4}$ l'],
+  [
+    '<math><mo>(</mo><mfrac linethickness="0"><mn>6</mn><mn>2</mn></mfrac><mo>)</mo></math>',
+    '$\\left({6\\atop 2}\\right)$',
+  ],
+  ['<math><mover><mi>A</mi><mo>¯</mo></mover></math>', '$\\overline{A}$'],
+  [
+    '<span class="mwe-math-element"><span style="display:none"><math alttext="{\\displaystyle \\binom{6}{2}}"></math></span><img src="https://example.org/f.svg"></span>',
+    '$\\binom{6}{2}$',
+  ],
+  [
+    '<table><tr><th>Rule</th><th>Paid</th></tr><tr><td><math><semantics><mi>x</mi><annotation encoding="application/x-tex">|x|</annotation></semantics></math></td><td><div class="checkbox checkbox-on"></div></td></tr></table>',
+    '| Rule | Paid |\n| --- | --- |\n| $\\|x\\|$ | ☑ |',
+  ],
   [
     '<p><math><semantics><msup><mi>x</mi><mn>2</mn></msup><annotation>x^2</annotation></semantics></math><span class="katex-html">x2</span></p>',
-    'x²',
+    '$x^2$',
   ],
   ['<iframe title="Film" src="https://example.org/a"></iframe>', '[Film](https://example.org/a)'],
   ['<p>Ask <a href="tel:+15555550100">Bo</a></p>', 'Ask Bo (+15555550100)'],

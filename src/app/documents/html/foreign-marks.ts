@@ -70,3 +70,14 @@ export function markTasks(list: Element): void {
     ];
   }
 }
+
+/** In a cell, Notion draws a checkbox from a class, and sets tags apart by their colours alone. */
+export function markProperties(cell: Element): void {
+  const hasClass = (node: Child | undefined, name: string): node is Element =>
+    isElement(node) && classesOf(node).includes(name);
+  cell.children = cell.children.flatMap((child, at, all): Child[] => {
+    if (hasClass(child, 'checkbox')) return [{ type: 'text', value: stateOf(child) === true ? '☑' : '☐' }];
+    const isFurtherTag = hasClass(child, 'selected-value') && hasClass(all[at - 1], 'selected-value');
+    return isFurtherTag ? [{ type: 'text', value: ', ' }, child] : [child];
+  });
+}

@@ -1,50 +1,13 @@
 /**
- * Converts what pasted HTML shows and Markdown has no syntax for: formulas become a line of text, and films
+ * Converts what pasted HTML shows and Markdown has no syntax for: formulas become TeX, and films
  * and frames become links. What has neither text nor an address becomes a picture without a source, which is
  * reported as missing. Any other element keeps its text.
  */
 import { safeHref } from '../../../workspace/export/safe-href.ts';
 import { element, isElement, textOf, type Child, type Element } from './html-tree.ts';
-import { inScript } from './raised-text.ts';
+import { formulaIn } from './foreign-formulas.ts';
 
 const text = (value: string): Child => ({ type: 'text', value });
-const grouped = (written: string, term = written.trim()): string =>
-  /^(?:[\p{N}.,]+|\p{L}|\([^()]*\))$/u.test(term) ? term : `(${term})`;
-
-/** MathML on one line: `(a+b)/2`, `x²`, `√2`. */
-function formulaOf(node: Child): string {
-  if (!isElement(node)) return textOf(node).trim();
-  const terms = node.children.filter(child => isElement(child) || textOf(child).trim() !== '').map(formulaOf);
-  const [first = '', second = '', third = ''] = terms;
-  switch (node.tagName) {
-    case 'mfrac':
-      return ` ${grouped(first)}/${grouped(second)} `;
-    case 'msup':
-    case 'mover':
-      return first + inScript(second, 'super');
-    case 'msub':
-    case 'munder':
-      return first + inScript(second, 'sub');
-    case 'msubsup':
-    case 'munderover':
-      return first + inScript(second, 'sub') + inScript(third, 'super');
-    case 'msqrt':
-      return `√${grouped(terms.join('').trim())} `;
-    case 'mroot':
-      return ` ${inScript(second, 'super')}√${grouped(first)} `;
-    case 'mfenced':
-      return `(${terms.join(', ')})`;
-    case 'mtable':
-      return `[${terms.join('; ')}]`;
-    case 'mtr':
-      return terms.join(', ');
-    case 'annotation':
-    case 'mphantom':
-      return '';
-    default:
-      return terms.join('');
-  }
-}
 
 function embedded(node: Element): Child {
   const sources = [node, ...node.children.filter(child => isElement(child, 'source'))];
@@ -70,14 +33,9 @@ const labelsIn = (node: Child): string[] =>
 
 /** What replaces `node`. Undefined: it is none of these. */
 export function objectOf(node: Element): Child[] | undefined {
-  if (node.tagName === 'math')
-    return [
-      text(
-        formulaOf(node)
-          .replace(/[\u2061-\u2064]/g, '')
-          .replace(/ +/g, ' '),
-      ),
-    ];
+  const formula = formulaIn(node);
+  if (formula !== undefined)
+    return formula === '' ? [] : [element('span', [text(formula)], { dataTex: formula })];
   if (/^(?:iframe|embed|object|video|audio)$/.test(node.tagName)) return [embedded(node)];
   if (node.tagName === 'canvas') return [element('img', [], { alt: textOf(node) })];
   // A drawing without words is an icon.

@@ -3,7 +3,7 @@
  * code marked only by a monospace font.
  */
 import { withLists } from './foreign-lists.ts';
-import { markTasks, scriptOf } from './foreign-marks.ts';
+import { markProperties, markTasks, scriptOf } from './foreign-marks.ts';
 import {
   classesOf,
   element,
@@ -56,6 +56,7 @@ export function shape(parent: Element): void {
     if (child.tagName === 'menu') child.tagName = 'ul';
     else if (/^(?:dialog|content|element)$/.test(child.tagName)) child.tagName = 'div';
     if (isElement(child, 'ul', 'ol')) markTasks(child);
+    if (isElement(child, 'td')) markProperties(child);
     shape(child);
     return placed(child);
   });

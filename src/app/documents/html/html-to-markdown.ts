@@ -53,7 +53,6 @@ const wrapped = (type: 'strong' | 'emphasis' | 'delete', children: Found): Found
  * cancels.
  */
 const styled: Handle = (state, node) => {
-  // A formula of our own export has its source.
   const { dataTex } = node.properties;
   if (typeof dataTex === 'string' && /^\$[^]+\$$/.test(dataTex)) return { type: 'html', value: dataTex };
   if (isTypewritten(node) && textIn(node).trim() !== '') return defaultHandlers.code(state, node);

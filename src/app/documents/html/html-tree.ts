@@ -23,7 +23,7 @@ export function treeOf(html: string): Element {
     USE_PROFILES: { html: true, mathMl: true },
     // foreign-objects.ts reads these.
     ADD_TAGS: ['iframe', 'embed', 'object', 'semantics', 'annotation', 'svg', 'g', 'text', 'tspan'],
-    ADD_ATTR: ['data'],
+    ADD_ATTR: ['data', 'alttext'],
     ALLOWED_URI_REGEXP: addresses,
     RETURN_DOM_FRAGMENT: true,
   });

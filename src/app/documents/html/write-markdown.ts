@@ -4,6 +4,7 @@
  */
 import { gfmToMarkdown } from 'mdast-util-gfm';
 import { defaultHandlers, toMarkdown, type Handle } from 'mdast-util-to-markdown';
+import { formulaBetween, formulaForCell } from '../../../space/pages/formula-rule.ts';
 
 export type Node = Parameters<typeof toMarkdown>[0];
 type Parent = Extract<Node, { children: unknown[] }>;
@@ -145,6 +146,18 @@ const addressed = (write: Handle): Handle =>
     { peek: (write as { peek?: Handle }).peek },
   );
 
+/** Formulas are `html` nodes, since they are written as they are. */
+const verbatim: Handle = (
+  { value }: Extract<Node, { type: 'html' }>,
+  _parent,
+  { stack },
+  { before, after },
+) => {
+  if (!value.startsWith('$')) return value;
+  const written = stack.includes('tableCell') ? formulaForCell(value.replace(/\s*\n\s*/g, ' ')) : value;
+  return formulaBetween(before, written, after);
+};
+
 export function writeMarkdown(tree: Node): string {
   if ('children' in tree) tidy(tree);
   return toMarkdown(tree, {
@@ -155,6 +168,7 @@ export function writeMarkdown(tree: Node): string {
     handlers: {
       text: plainer,
       break: lineBreak,
+      html: Object.assign(verbatim, { peek: () => '<' }),
       link: addressed(defaultHandlers.link),
       image: addressed(defaultHandlers.image),
     },

@@ -48,22 +48,21 @@ export function nodeAround(state: EditorState, at: number, names: RegExp): Synta
   return undefined;
 }
 
-/** An empty line belongs to no paragraph, but its first letter will continue the formula above it. */
-function beginsFormulaLine(state: EditorState, at: number): boolean {
-  if (at === 0 || state.doc.lineAt(at).length > 0) return false;
-  const above = nodeAround(state, at - 1, /^Paragraph$/);
-  return above !== undefined && /^\$\$(?:\n[^$]*)?$/.test(state.sliceDoc(above.from, above.to));
+/** Whether `at` is below a line of `$$` whose closing `$$` is still to be typed. */
+function isInOpenFormula(state: EditorState, at: number): boolean {
+  const line = state.doc.lineAt(at);
+  if (line.number === 1) return false;
+  // An empty line belongs to no paragraph, but its first letter will continue the one above it.
+  const lines = nodeAround(state, /[^\s>]/.test(line.text) ? at : line.from - 1, /^(?:Paragraph|Task)$/);
+  const parts = lines === undefined ? [] : state.sliceDoc(lines.from, at).split('$$');
+  return parts.length % 2 === 0 && /(?:^|\n)[ >]*$/.test(parts.at(-2) ?? '') && parts.at(-1)?.[0] === '\n';
 }
 
 /** Whether the range lies in a formula or a block in which Markdown has no meaning, and touches no fence. */
 export function isVerbatim(state: EditorState, { from, to }: TextSpan): boolean {
   const formula = nodeAround(state, from, /^Formula$/);
   if (formula && formula.from < from && to < formula.to) return true;
-  // The lines of a formula whose closing `$$` is still to be typed.
-  const lines = formula ?? nodeAround(state, from, /^Paragraph$/);
-  const isOpen = !formula && lines && state.sliceDoc(lines.from, lines.from + 3) === '$$\n';
-  if (isOpen && lines.from + 2 < from && to <= lines.to) return true;
-  if (from === to && beginsFormulaLine(state, from)) return true;
+  if (isInOpenFormula(state, from) && (from === to || isInOpenFormula(state, to))) return true;
   const block = nodeAround(state, from, /^(?:FencedCode|CodeBlock|HTMLBlock|CommentBlock|FrontMatter)$/);
   if (block?.name !== 'FencedCode') return block !== undefined && to <= block.to;
   const closing = block.getChildren('CodeMark')[1];

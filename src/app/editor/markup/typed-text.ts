@@ -11,9 +11,7 @@ import { readInline } from '../../../workspace/merge/markup/read.ts';
 import { unitsOf, type Kind, type Styles } from '../../../workspace/merge/markup/roles.ts';
 import { itemNumbersOf, marksOf, prefixOf } from '../../../workspace/text/line-marks.ts';
 import { listItemAt, numberAfter } from '../../../workspace/merge/markup/list-model.ts';
-
-/** A `$` that may begin a formula, and is not closed yet. A price is followed by a word. */
-const openFormula = /(?:^|[^\p{L}\p{N}\\$])(?:\$\$|\$(?![\s.,;:!?)]|\d\S*\s+\p{L}{2}))[^$]*$/u;
+import { openFormula } from '../../../space/pages/formula-rule.ts';
 
 /** The text ends in code, a formula or an address, where a backslash would stay. */
 const endsVerbatim = (text: string): boolean =>

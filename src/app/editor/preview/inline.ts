@@ -19,6 +19,7 @@ import {
 import { parseAddress } from '../../../workspace/text/address.ts';
 import { hrefOfAddress, isAppHref, type HrefOf } from '../../links/address.ts';
 import { formulaElement } from '../../technical/formula.ts';
+import { formulaOfNode } from '../../../workspace/text/syntax/formulas.ts';
 
 const elements: Readonly<Record<string, string>> = {
   Emphasis: 'em',
@@ -96,7 +97,7 @@ export function appendInline(
     else if (child.name === 'Escape') put(child.to, written.slice(1));
     else if (child.name === 'Entity') put(child.to, letterOf(written));
     else if (child.name === 'InlineCode') put(child.to, codeOf(child, source));
-    else if (child.name === 'Formula') put(child.to, formulaElement(written.replace(/\n *>/g, '\n')));
+    else if (child.name === 'Formula') put(child.to, formulaElement(formulaOfNode(child, written)));
     else if (child.name === 'FootnoteCall') {
       const note = footnoteName(written);
       if (source.definitions?.()?.footnotes.has(note) === true) put(child.to, noteSign(note));

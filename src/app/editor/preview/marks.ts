@@ -36,6 +36,7 @@ import { parseAddress } from '../../../workspace/text/address.ts';
 import { calloutOf } from '../../../workspace/text/callouts.ts';
 import { calloutTitles } from '../../technical/strings.ts';
 import { formulaElement } from '../../technical/formula.ts';
+import { formulaOfNode } from '../../../workspace/text/syntax/formulas.ts';
 
 class Sign extends WidgetType {
   readonly #class: string;
@@ -204,7 +205,7 @@ function enter(node: SyntaxNodeRef, context: Context): boolean {
       return true;
     case 'Formula':
       if (isTouched(from, to)) return false;
-      hide(from, to, new Formula(state.sliceDoc(from, to).replace(/\n *>/g, '\n')));
+      hide(from, to, new Formula(formulaOfNode(node.node, state.sliceDoc(from, to))));
       for (let line = state.doc.lineAt(from); line.to < to;) {
         line = state.doc.lineAt(line.to + 1);
         if (line.to <= to) mark(line.from, line.from, folded);

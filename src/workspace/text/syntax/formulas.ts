@@ -1,12 +1,18 @@
-/**
- * TeX between dollar signs. As in Pandoc, a single `$` opens only before text and closes only after text, and
- * neither stands inside a word, so "$5 and $10" is no formula.
- */
+/** TeX between dollar signs. */
+import type { SyntaxNode } from '@lezer/common';
 import type { MarkdownConfig } from '@lezer/markdown';
+import { formulaAt, formulaOfCell } from '../../../space/pages/formula-rule.ts';
 
-const formula =
-  /\$\$(?:\\[^]|[^\\$]){1,4000}\$\$|(?<![\p{L}\p{N}$])\$(?!\s)(?:\\.|[^\\$`\n]){1,1000}(?<!\s)\$(?![\p{L}\p{N}$])/uy;
 const blockLinesMax = 200;
+
+/** The formula of a `Formula` node with this text, without the marks of the quotes or the cell around it. */
+export function formulaOfNode(node: SyntaxNode, stored: string): string {
+  for (let around = node.parent; around !== null; around = around.parent) {
+    if (around.name === 'TableCell') return formulaOfCell(stored);
+    if (around.name === 'Blockquote') return stored.replace(/\n(?: *>)+/g, '\n');
+  }
+  return stored;
+}
 
 export const formulas: MarkdownConfig = {
   defineNodes: ['Formula'],
@@ -15,8 +21,7 @@ export const formulas: MarkdownConfig = {
       name: 'Formula',
       parse: (context, next, pos) => {
         if (next !== 36 /* $ */) return -1;
-        formula.lastIndex = pos - context.offset;
-        const length = formula.exec(context.text)?.[0].length;
+        const length = formulaAt(context.text, pos - context.offset);
         return length === undefined ? -1 : context.addElement(context.elt('Formula', pos, pos + length));
       },
     },
@@ -41,6 +46,12 @@ export const formulas: MarkdownConfig = {
         );
         return true;
       },
+      // Unless it closes a formula of the paragraph.
+      endLeaf: (context, line, { content }) =>
+        line.next === 36 &&
+        context.depth === 1 &&
+        line.text.trimEnd() === '$$' &&
+        content.split('$$').length % 2 === 1,
     },
   ],
 };

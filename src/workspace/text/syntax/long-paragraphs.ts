@@ -22,7 +22,7 @@ function isUsualEnd({ length }: string, nextLine: string): boolean {
 const needsParagraph = /^(?:\d+[.)]|[-+=<|]|\*\s*$|\[(?!.*\]\())/;
 /** A task, a definition or a table. */
 const isOtherLeaf = /^(?:\[[ xX]\]\s|\[[^\]]*\]:|.*\n[ \t|:]*-[ \t|:-]*(?:\n|$))/;
-const opener = /[[`]|(?:\*|~~)(?!\s|$)|(?<![\p{L}\p{N}])_(?!\s|$)|<[a-z/!?]|\0\(|\\$/giu;
+const opener = /[[`]|\$\$|(?:\*|~~)(?!\s|$)|(?<![\p{L}\p{N}])_(?!\s|$)|<[a-z/!?]|\0\(|\\$/giu;
 
 /** The offset of the last sign that a later line could pair with, or -1. */
 function lastOpenerIn({ parser }: BlockContext, text: string): number {

@@ -84,7 +84,8 @@ const withoutReturns = (input: Input): Input => ({
     // A string's chunk is all the rest of it, and the parser wants one line.
     const line = chunk.slice(0, chunk.indexOf('\n') + 1 || undefined);
     // It allows no space after a table's row of dashes.
-    return line.includes('\r') ? line.replace(/^([\s>|:-]+)\|\r/, '$1 |').replaceAll('\r', ' ') : line;
+    const row = line.includes('-') ? line.replace(/^([\s>|:-]+)\|([ \t\r]+)(?=\n|$)/, '$1$2|') : line;
+    return row.replaceAll('\r', ' ');
   },
   read: (from, to) => input.read(from, to).replaceAll('\r', ' '),
 });

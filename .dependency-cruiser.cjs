@@ -182,7 +182,7 @@ const finerRules = [
   rule(
     'markdown',
     'Only what draws, edits or repairs Markdown parses it. Other tools use workspace/text/shown-text.ts.',
-    { pathNot: paths('workspace/(text|merge/(text|markup)) app/(editor|merge/formatted|page/page-elements|import/references|history/past-view)') },
+    { pathNot: paths('workspace/(text|merge/(text|markup)) app/(editor|merge/formatted|page/page-elements|documents/dialects|import/(references|page-checker)|history/past-view)') },
     { path: [npm('(@lezer|@codemirror/language)'), ...paths('workspace/text/syntax app/editor/(markup|markdown)')] },
   ),
 ];

@@ -54,6 +54,7 @@ export const FEATURES = [
   ['a class that types at once', 'replica', 'src/sim/sync/classroom.test.ts [SYNC70] among twelve'],
   ['typed dates', 'app/documents', 'src/app/documents/dates/phrases/phrases.test.ts'],
   ['spreadsheets of slots', 'app/documents', 'src/app/documents/slot-table/reader.test.ts'],
+  ['other wikis', 'app/import', 'src/app/import/dialects.test.ts'],
   ['import', 'app/import', 'src/app/import/ws-intake.test.ts'],
   ['export', 'app/export', 'src/app/export/files.test.ts'],
   ['joining without a server', 'app/sharing', 'src/app/sharing/ws-paste.test.ts'],

@@ -152,7 +152,11 @@ export type NamedPart =
   | 'hidden-sheet'
   | 'chart'
   | 'damaged-sheet'
-  | 'long-sheet';
+  | 'long-sheet'
+  | 'web-parts'
+  | 'link-parts'
+  | 'invalid-formulas'
+  | 'included-files';
 
 /** A warning about an imported file. */
 export type Flaw =
@@ -183,6 +187,8 @@ export interface IncomingDocument {
   readonly content: Content;
   readonly flaws: readonly Flaw[];
   readonly threads?: readonly IncomingThread[] | undefined;
+  /** Those of another program's page. Only the main thread has the typesetter to check them. */
+  readonly formulas?: readonly string[];
 }
 
 /** Why a file was left out. strings.ts says what would have worked. */

@@ -18,6 +18,7 @@ import type { SpaceSession } from '../session/space-session.ts';
 import { dataUrlOf, htmlFile } from '../page/as-html.ts';
 import { pathsOf, relativePath, type ExportPaths } from './export-paths.ts';
 import { withCurrentParts } from '../links/targets.ts';
+import { markedAsOurs } from '../documents/dialects/own-files.ts';
 
 const jsonVersion = 1;
 
@@ -143,13 +144,13 @@ export async function exportDocument(
   const pictures = picturesOf(markdown, imageStore);
   const name = fileNameOf(storedTitleOf(document), ends[format]);
   if (format === 'markdown' && pictures.size > 0) {
-    const files: Zippable = { [name]: bytesOf(besidePictures(markdown, pictures)) };
+    const files: Zippable = { [name]: bytesOf(await markedAsOurs(besidePictures(markdown, pictures))) };
     addPictures(files, pictures);
     return { name: fileNameOf(storedTitleOf(document), 'zip'), blob: zipped(files) };
   }
   const text =
     format === 'markdown'
-      ? markdown
+      ? await markedAsOurs(markdown)
       : format === 'html'
         ? await htmlFile(storedTitleOf(document), markdown, imageStore)
         : json({

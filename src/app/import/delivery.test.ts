@@ -42,12 +42,12 @@ async function exported(
 test.each(samples)(
   '$from: import and export keep the same text',
   { tags: 'rest' },
-  async ({ path, text, title, bytes }) => {
+  async ({ path, text, title, bytes, translated = text }) => {
     const { session, outcome } = await deliver([brought(path, bytes ?? text)]);
     const [became] = outcome.documents;
     expect(outcome.leftOut).toEqual([]);
     expect(became?.title).toBe(titleOf([title]));
-    expect(strFromU8(await exported(session, became!))).toBe(text);
+    expect(strFromU8(await exported(session, became!))).toBe(translated);
   },
 );
 

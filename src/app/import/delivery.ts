@@ -54,6 +54,8 @@ import { listStrings } from '../documents/list-strings.ts';
 import { pageLengthMax } from '../../base/limits.ts';
 import { readFields } from '../../workspace/model/board-fields.ts';
 import { isFile } from '../../workspace/model/cells.ts';
+import { loadTypesetter } from '../technical/formula.ts';
+import { truncate } from '../../base/shorten.ts';
 
 /** An open document that takes lists. */
 export interface OpenList {
@@ -128,6 +130,14 @@ function blankPageOf(session: SpaceSession): DocumentId | undefined {
   const isAlone = session.awaitedSince === undefined && session.status().devices.length === 0;
   const isBlank = name === '' && another === undefined && only?.title === '' && session.page.text() === '';
   return isAlone && isBlank && only.documentId === session.firstPage ? only.documentId : undefined;
+}
+
+async function formulaFlaws(formulas: readonly string[] = []): Promise<Flaw[]> {
+  if (formulas.length === 0) return [];
+  // Offline and without the typesetter, the page is imported all the same.
+  const typesetter = await loadTypesetter().catch(console.error);
+  const names = formulas.filter(one => typesetter?.isDrawable(one) === false).map(one => truncate(one, 40));
+  return names.length === 0 ? [] : [{ type: 'skipped-named', what: 'invalid-formulas', names }];
 }
 
 export class Delivery {
@@ -370,7 +380,8 @@ export class Delivery {
 
   async #write(incoming: IncomingDocument): Promise<void> {
     const { session } = this.#options;
-    const { documentId, title, path, folder, content, flaws } = incoming;
+    const { documentId, title, path, folder, content } = incoming;
+    const flaws = [...incoming.flaws, ...(await formulaFlaws(incoming.formulas))];
     if (content.kind !== 'page') return this.#writeValues(incoming, await this.#withAddresses(content));
     const { text, unreadable } = await this.#textOf(content.pieces);
     await writePage(session, documentId, text);

@@ -67,6 +67,8 @@ export interface Sample {
   readonly bytes?: Uint8Array<ArrayBuffer>;
   /** Its name in the list of documents. */
   readonly title: string;
+  /** What it leaves as, if it is in another dialect. */
+  readonly translated?: string;
 }
 
 const windows = (encoding: string, text: string): Uint8Array<ArrayBuffer> =>
@@ -84,6 +86,8 @@ export const samples: readonly Sample[] = [
     path: 'Callouts.md',
     title: 'Callouts',
     text: '---\naliases:\n  - Boxes\ntags: [help]\ncreated: 2026-03-04T10:00\n---\n> [!note]- Folded\n> Text ==marked== here.\n\n%% for me %%\n\nA line. ^abc123\n\n- [/] half done\n',
+    translated:
+      '---\naliases:\n  - Boxes\ntags: [help]\ncreated: 2026-03-04T10:00\n---\n> [!NOTE]\n> **Folded**\n> Text marked here.\n\n<!-- for me -->\n\nA line.\n\n- [/] half done\n',
   },
   {
     from: 'Obsidian: a daily note in Czech',
@@ -96,6 +100,8 @@ export const samples: readonly Sample[] = [
     path: `Reading list ${trip}.md`,
     title: 'Reading list',
     text: '# Reading list\n\nOwner: Ana\nDue: March 4, 2026\n\n- One\n    - Two\n        - Three\n\n---\n\n<aside>\n💡 A tip\n\n</aside>\n',
+    translated:
+      '# Reading list\n\nOwner: Ana\nDue: March 4, 2026\n\n- One\n    - Two\n        - Three\n\n---\n\n> [!NOTE]\n> 💡 A tip\n',
   },
   {
     from: 'Notion: Japanese',
@@ -120,6 +126,8 @@ export const samples: readonly Sample[] = [
     path: 'minutes.md',
     title: 'Minutes',
     text: '# Minutes\n\n###### tags: `club` `2026`\n\n[TOC]\n\n:::info\nNext time: **Friday**\n:::\n\n$a^2 + b^2$\n',
+    translated:
+      '# Minutes\n\n###### tags: `club` `2026`\n\n[TOC]\n\n> [!NOTE]\n> Next time: **Friday**\n\n$a^2 + b^2$\n',
   },
   {
     from: 'HedgeDoc: slides in Chinese',
@@ -217,6 +225,8 @@ export const samples: readonly Sample[] = [
     path: 'README.md',
     title: 'tool',
     text: '<!-- badges -->\n# tool\n\n[![build](https://example.org/b.svg)](https://example.org/)\n\n<details><summary>More</summary>\n\nYes.\n\n</details>\n',
+    translated:
+      '<!-- badges -->\n# tool\n\n[![build](https://example.org/b.svg)](https://example.org/)\n\n**More**\n\nYes.\n',
   },
   {
     from: 'Jekyll: a post',

@@ -2,7 +2,7 @@
 import { extensionOf } from '../documents/file-names.ts';
 
 const kinds = {
-  text: 'md markdown mdown mkdn mkd txt text',
+  text: 'md mdx markdown mdown mkdn mkd txt text',
   html: 'html htm xhtml',
   table: 'csv tsv tab',
   data: 'json',

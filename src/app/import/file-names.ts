@@ -17,7 +17,8 @@ import {
 /** An address in a link, without what follows the file's name. */
 function plainAddress(address: string): string {
   const bare = address.replace(/^<([^]*)>$/, '$1').replace(/\\([!-/:-@[-`{-~])/g, '$1');
-  return decoded(bare.replace(/[?#].*$/, ''));
+  // Docusaurus calls its root `@site`.
+  return decoded(bare.replace(/^@site(?=\/)|[?#].*$/g, ''));
 }
 
 const keyOf = (name: string): string => name.normalize('NFC').replace(/\s+/g, ' ').trim().toLowerCase();
@@ -47,13 +48,21 @@ export class FileNames {
     for (const path of paths) {
       const name = nameIn(path.toLowerCase());
       this.#paths.set(path.toLowerCase(), path);
-      add(this.#byName, [name, name.replace(/\.(?:md|markdown|txt|csv)$/, '')], path);
+      add(this.#byName, [name, name.replace(/\.(?:mdx?|markdown|txt|csv)$/, '')], path);
     }
   }
 
   /** Lets links find the document at `path` by these names, and by its file's decoded name. */
   alias(path: string, names: readonly string[]): void {
-    add(this.#byAlias, [...names, titleOfFile(path), decoded(nameIn(path))].map(keyOf).filter(Boolean), path);
+    const title = titleOfFile(path);
+    // A GitHub wiki's files have dashes for spaces, and Docusaurus leaves the number of `01-intro` out.
+    const spellings = [
+      title,
+      title.replaceAll('-', ' '),
+      title.replace(/^\d+[-_.] */, ''),
+      decoded(nameIn(path)),
+    ];
+    add(this.#byAlias, [...names, ...spellings].map(keyOf).filter(Boolean), path);
   }
 
   /** The file that an address on the page `from` leads to. */
@@ -62,22 +71,34 @@ export class FileNames {
     const beside = cleanPath(file.startsWith('/') ? file : folderOf(from) + file);
     if (this.#exact.has(beside)) return beside;
     // Sites leave out the extension, and show a folder as its README.
-    const found = ['', '.md', '/readme.md', '/index.md'].map(end =>
+    const found = ['', '.md', '.mdx', '/readme.md', '/index.md', '/index.mdx'].map(end =>
       this.#paths.get(cleanPath(beside + end).toLowerCase()),
     );
     return (
       found.find(path => path !== undefined) ??
       this.named(file, from) ??
       this.#withoutFolders(file) ??
-      this.#firstPageIn(beside)
+      this.#firstPageIn(beside) ??
+      this.#onSite(file, from)
     );
+  }
+
+  /** A site's address may begin with folders that its files lack, such as `/docs/`, and may end in `.html`. */
+  #onSite(file: string, from: string): string | undefined {
+    const parts = cleanPath(file.replace(/(?:\/index)?\.html$/, '')).split('/');
+    if (/\.[a-z]\w*$/i.test(parts.at(-1) ?? '')) return undefined;
+    return parts
+      .slice(0, 3)
+      .map((_, n) => parts.slice(n).join('/'))
+      .map(name => this.named(name, from) ?? this.named(`${name}/index`, from))
+      .find(path => path !== undefined);
   }
 
   /** A link cannot lead to a folder here, so it leads to the page that the folder begins with. */
   #firstPageIn(folder: string): string | undefined {
     this.#firstPages ??= new Map(
       [...this.#exact]
-        .filter(path => /\.md$/i.test(path))
+        .filter(path => /\.mdx?$/i.test(path))
         .sort()
         .reverse()
         .map(path => [cleanPath(folderOf(path)), path]),

@@ -39,11 +39,13 @@ function yamlNames(source: string): Omit<FrontMatter, 'end'> {
   const plain = /^title:[ \t]*(.*)$/m.exec(source)?.[1] ?? '';
   try {
     // Here all values are text: a title may look like a date or a number.
-    const { title, aliases, alias } = valuesOf(parse(source, { schema: 'failsafe', logLevel: 'silent' }));
+    const { title, aliases, alias, slug, permalink, id } = valuesOf(
+      parse(source, { schema: 'failsafe', logLevel: 'silent' }),
+    );
     return {
       title: typeof title === 'string' ? title : plain,
-      aliases: [aliases, alias].flatMap(names =>
-        typeof names === 'string' ? namesIn(names) : textsOf(names),
+      aliases: [aliases, alias, slug, permalink, id].flatMap(names =>
+        typeof names === 'string' ? namesIn(names.replace(/^\/|\/$/g, '')) : textsOf(names),
       ),
     };
   } catch {

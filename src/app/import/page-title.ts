@@ -22,7 +22,14 @@ const searchedUnits = 4000;
 export function pageTitle(text: string, start: number, declared: string, path: string): string {
   const shown = titleOf(text.slice(0, searchedUnits).split('\n'));
   const title =
-    declared || titleInText(text.slice(start, start + searchedUnits).split('\n'), titleOfFile(path));
+    declared ||
+    titleInText(
+      text
+        .slice(start, start + searchedUnits)
+        .replace(/<!--[^]*?-->/g, '')
+        .split('\n'),
+      titleOfFile(path),
+    );
   return title === shown ? '' : title;
 }
 

@@ -6,7 +6,7 @@ import { newDocumentId, type DocumentId } from '../../base/ids.ts';
 import { escapeInline } from '../../space/pages/escape.ts';
 import type { Cells } from '../../workspace/model/board.ts';
 import { isFile } from '../../workspace/model/cells.ts';
-import { cleanPath, isBeside, titleOfFile } from '../documents/file-names.ts';
+import { cleanPath, folderOf, isBeside, titleOfFile } from '../documents/file-names.ts';
 import type {
   Brought,
   IncomingCard,
@@ -25,6 +25,7 @@ import { Refusal, bytesOf, reasonOf } from './member.ts';
 import { Reader, type Read, type ReaderOptions } from './reader.ts';
 import { refer, referInComments, type Target, type Targets } from './references.ts';
 import { pictureTypeOf, signatureBytes } from './signatures.ts';
+import { PageChecker } from './page-checker.ts';
 
 const pictureBytesMax = 128 * 1024 * 1024;
 
@@ -54,6 +55,10 @@ export class Parcel {
   readonly #pictureFiles = new Map<string, string>();
   /** By document: what the parts of the links to it become. */
   readonly #parts = new Map<DocumentId, ReadonlyMap<string, string>>();
+  readonly #checker = new PageChecker(id => {
+    const content = this.#read.find(({ documentId }) => documentId === id)?.content;
+    return typeof content === 'string' ? content : undefined;
+  });
   #names = new FileNames([]);
 
   constructor(options: ParcelOptions) {
@@ -183,15 +188,23 @@ export class Parcel {
     const { end: start, title: declared } = frontMatterOf(content);
     const { pieces, lost } = refer(content, start, targets);
     this.#noteShown(pieces);
+    const isForeign = read.anchors !== undefined;
+    const { formulas, lostParts } = this.#checker.check(documentId, isForeign ? pieces : []);
     return {
       ...named,
+      ...(formulas.length > 0 && { formulas }),
       title: title || declared,
       content: { kind: 'page', pieces, start },
       ...(read.threads && {
         threads: read.threads.map(one => ({ ...one, comments: referInComments(one.comments, targets) })),
       }),
-      flaws:
-        lost > 0 && read.exportedId === undefined ? [...flaws, { type: 'lost-links', count: lost }] : flaws,
+      flaws: [
+        ...flaws,
+        ...(lost > 0 && read.exportedId === undefined ? [{ type: 'lost-links', count: lost } as const] : []),
+        ...(lostParts.length > 0
+          ? [{ type: 'skipped-named', what: 'link-parts', names: lostParts } as const]
+          : []),
+      ],
     };
   }
 
@@ -226,8 +239,14 @@ export class Parcel {
     const isOurs = this.#contents.readable.get(path)?.exportedAt !== undefined;
     return {
       linked: address => (isBeside(address) ? this.#target(this.#names.linked(address, path)) : undefined),
+      isLabelFirst: this.#isLabelFirst(path),
       named: isOurs ? undefined : name => this.#target(this.#names.named(name, path)),
     };
+  }
+  #isLabelFirst(path: string): boolean | undefined {
+    const hasMenu = ['_Sidebar.md', '_Footer.md'].some(name => this.#ids.has(folderOf(path) + name));
+    if (hasMenu || path.includes('.wiki/')) return true;
+    return this.leftOut.some(one => one.path.includes('.obsidian/')) ? false : undefined;
   }
   #target(path: string | undefined): Target | undefined {
     if (path === undefined) return undefined;

@@ -18,6 +18,8 @@ import { kindOfContent } from './signatures.ts';
 import { decodeText } from './text-decoding.ts';
 import { namedEncoding, readWebPage, type ReadHtml } from './web-page.ts';
 import { pageLengthMax } from '../../base/limits.ts';
+import { translate } from '../documents/dialects/translate.ts';
+import { withoutMark } from '../documents/dialects/own-files.ts';
 
 export interface ReaderOptions {
   readonly ask: AskEncoding;
@@ -37,7 +39,7 @@ export interface Read extends Pick<ExportedDocument, 'threads' | 'isFirst'> {
   readonly flaws: readonly Flaw[];
   /** A document's id in Peerloom's JSON, or '' if the file does not say. */
   readonly exportedId?: string;
-  /** Of a web page: by the ids of its elements, the slugs of their headings. */
+  /** By the names that its author gave to places, the slugs of their headings. */
   readonly anchors?: Readonly<Record<string, string>>;
 }
 type Header = Omit<Read, 'content'>;
@@ -91,14 +93,14 @@ export class Reader {
     if (member.exported !== undefined) return exportedMarkdown(decoded, text, member.exported);
     if (exportedAt === undefined && isKanban(text))
       return [{ ...decoded, title: title || titleOfFile(path), ...readKanban(text) }];
-    // A Markdown file means what Markdown says. A text file was typed without it in mind, unless it begins
-    // with a heading: Notepad adds `.txt` to every name.
-    const markdown = !/\.te?xt$/i.test(path)
-      ? text
-      : /^\s*#{1,6} /.test(text)
-        ? asTyped(text)
-        : literalText(text);
-    return [pageOf(decoded, (member.frontMatter ?? '') + markdown)];
+    const frontMatter = member.frontMatter ?? '';
+    // A text file was typed without Markdown in mind, unless it begins with a heading: Notepad adds `.txt` to
+    // every name.
+    if (/\.te?xt$/i.test(path))
+      return [pageOf(decoded, frontMatter + (/^\s*#{1,6} /.test(text) ? asTyped(text) : literalText(text)))];
+    const ours = exportedAt === undefined ? withoutMark(text) : text;
+    if (ours !== undefined) return [pageOf(decoded, frontMatter + ours)];
+    return [await this.#foreignPage(decoded, text, frontMatter)];
   }
 
   async #decode({ path, kind }: Readable, bytes: Uint8Array): Promise<{ text: string; isDamaged: boolean }> {
@@ -109,6 +111,23 @@ export class Reader {
     }
     if (decoded.type !== 'text') throw new Refusal(decoded.type === 'binary' ? 'binary' : 'encoding-unknown');
     return decoded;
+  }
+
+  async #foreignPage(header: Header, written: string, frontMatter: string): Promise<Read> {
+    // No parser is quick with lines of a megabyte.
+    const pictures: string[] = [];
+    const short = written.replace(
+      pictureAddress,
+      address => `data:image/kept,${String(pictures.push(address) - 1)}-`,
+    );
+    if (short.length > pageLengthMax) throw new Refusal('too-long');
+    const { text, anchors, flaws } = await translate(
+      short,
+      /\.mdx$/i.test(header.path),
+      async html => (await readWebPage(html, this.#options.readHtml)).markdown,
+    );
+    const whole = text.replace(/data:image\/kept,(\d+)-/g, (all, n: string) => pictures[Number(n)] ?? all);
+    return { ...pageOf(withFlaws(header, flaws), frontMatter + whole), anchors };
   }
 
   async #webPage(header: Header, html: string, frontMatter = ''): Promise<Read> {

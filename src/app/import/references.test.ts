@@ -31,11 +31,6 @@ test.each([
   ['a picture of Obsidian, with a width', '![[map.png|300]]', '{map|map.png}'],
   ['a picture that is a link', '[![Map](map.png)](Lake.md)', `[{Map|map.png}](${link})`],
   ['a picture in HTML', 'Here <img alt="Map" src="map.png" width="40"> it is', 'Here {Map|map.png} it is'],
-  [
-    'a link in a box',
-    `<aside>\n💡 See [the lake](Lake.md)\n\n</aside>`,
-    `<aside>\n💡 See [the lake](${link})\n\n</aside>`,
-  ],
   ['a picture in the text', `Inline ![dot](${dot}) here`, 'Inline {dot|dot} here'],
   ['a picture at the end', `![][image1]\n\nEnd\n\n[image1]: <${dot}>`, '{|dot}\n\nEnd\n'],
   [

@@ -12,11 +12,13 @@ import { parser, type MarkdownConfig } from '@lezer/markdown';
 import type { DocumentId } from '../../base/ids.ts';
 import { escapeInline } from '../../space/pages/escape.ts';
 import { pictureAddress } from '../clipboard/clip.ts';
-import { isBeside } from '../documents/file-names.ts';
+import { decoded, isBeside } from '../documents/file-names.ts';
 import type { IncomingComment, Piece } from '../documents/incoming.ts';
 import { longParagraphs } from '../../workspace/text/syntax/long-paragraphs.ts';
 import { slugOf } from '../../workspace/text/headings.ts';
 import { commentLinks } from '../../workspace/text/address.ts';
+import { safeHref } from '../../workspace/export/safe-href.ts';
+import { formulas } from '../../workspace/text/syntax/formulas.ts';
 
 export interface Referred {
   readonly pieces: readonly Piece[];
@@ -36,6 +38,8 @@ export interface Targets extends Pick<DocumentTarget, 'parts'> {
   linked(address: string, label: string): Target | undefined;
   /** By a name, as in `[[name]]`. Undefined: such brackets are plain text. */
   readonly named: ((name: string) => Target | undefined) | undefined;
+  /** GitHub's wikis write `[[label|name]]`. Undefined: whichever leads somewhere is the name. */
+  readonly isLabelFirst?: boolean | undefined;
 }
 
 interface Edit {
@@ -75,7 +79,7 @@ const wikiLinks: MarkdownConfig = {
     },
   ],
 };
-const markdown = parser.configure([wikiLinks, longParagraphs]);
+const markdown = parser.configure([wikiLinks, formulas, longParagraphs]);
 const parseInline = markdown.parseInline.bind(markdown);
 markdown.parseInline = (text, offset) => (text.length > inlineUnitsMax ? [] : parseInline(text, offset));
 
@@ -128,8 +132,6 @@ function joined(pieces: readonly Piece[]): readonly Piece[] {
   close();
   return all;
 }
-
-const linkInHtml = /\[([^[\]\n]{0,500})\]\(([^()\s]+)\)/g;
 
 const labelOf = (text: string): string => text.slice(1, -1).trim().replace(/\s+/g, ' ').toLowerCase();
 
@@ -257,6 +259,13 @@ class References {
     const [open, close] = node.getChildren('LinkMark');
     if (open === undefined || close === undefined) return;
     const label = this.#text.slice(open.to, close.from);
+    const url = node.getChild('URL');
+    if (
+      url !== null &&
+      address.startsWith('#') &&
+      this.#targets.parts?.has(decoded(address.slice(1))) === true
+    )
+      this.#edits.push({ from: url.from, to: url.to, insert: partOf(address, label, this.#targets.parts) });
     const target = address === '' ? this.#definitionOf(node, label) : this.#linked(address, label);
     if (target === undefined) this.#lost += isBeside(address) ? 1 : 0;
     else if ('documentId' in target) this.#replaceAddress(node, target);
@@ -285,16 +294,35 @@ class References {
   /** `[[Page#Part|label]]`; with `!` before it a picture, or a page that is shown within this one. */
   #wikiLink(node: SyntaxNode): void {
     const text = this.#at(node);
-    const [name = '', label] = text.replace(/^!?\[\[|\]\]$/g, '').split(/\\?\|/);
-    const { named } = this.#targets;
+    const { named, isLabelFirst } = this.#targets;
     if (named === undefined) return;
+    const [first = '', second] = text.replace(/^!?\[\[|\]\]$/g, '').split(/\\?\|/);
+    const leads = (one: string): boolean =>
+      /^\s*https?:/.test(one) || named(one.replace(/#.*/, '').trim()) !== undefined;
+    const isSwapped =
+      second !== undefined && leads(second) && (isLabelFirst ?? !(leads(first) || first.startsWith('#')));
+    const [name, label] = isSwapped ? [second, first] : [first, second?.replace(/^alt=/, '')];
+    const href = /^\s*https?:\/\/\S+\s*$/.test(name) ? safeHref(name.trim()) : undefined;
+    if (href !== undefined) {
+      this.#edits.push({
+        from: node.from,
+        to: node.to,
+        insert: `[${escapeInline(label ?? name)}](<${href}>)`,
+      });
+      return;
+    }
     // The `#` of "C# notes" begins no heading.
-    const [file = '', part] = named(name.trim()) === undefined ? name.split('#') : [name];
+    const [file = '', ...path] = named(name.trim()) === undefined ? name.split('#') : [name];
+    const part = path.at(-1)?.trim();
+    // `^id` names a block, and leads to its section.
+    const fragmentIn = (parts: DocumentTarget['parts']): string => {
+      const slug = part?.startsWith('^') === true ? parts?.get(part) : part && slugOf(part);
+      return slug === undefined ? '' : `#${slug}`;
+    };
     // A link within the page itself.
-    const fragment = part === undefined || part.startsWith('^') ? '' : `#${slugOf(part.trim())}`;
     if (file.trim() === '') {
-      const insert = `[${escapeInline(label ?? part ?? '')}](${fragment})`;
-      if (fragment.length > 1) this.#edits.push({ from: node.from, to: node.to, insert });
+      const insert = `[${escapeInline(label ?? part ?? '')}](${fragmentIn(this.#targets.parts) || '#'})`;
+      if (part !== undefined && part !== '') this.#edits.push({ from: node.from, to: node.to, insert });
       return;
     }
     const target = named(file.trim());
@@ -318,21 +346,12 @@ class References {
     this.#edits.push({
       from: node.from,
       to: node.to,
-      insert: `[${escapeInline(shown.trim())}](peerloom:${target.documentId}${fragment})`,
+      insert: `[${escapeInline(shown.trim())}](peerloom:${target.documentId}${fragmentIn(target.parts)})`,
     });
   }
 
-  /**
-   * Pages show no HTML, but what is in it: a picture, or the links in a box, which Notion writes as
-   * `<aside>`.
-   */
+  /** A card's note is not translated, and may have a picture in HTML. */
   #html(node: SyntaxNode): void {
-    for (const { 1: label = '', 2: address = '', index } of this.#at(node).matchAll(linkInHtml)) {
-      const target = this.#linked(address, label);
-      const from = node.from + index + label.length + 3;
-      if (target !== undefined && 'documentId' in target)
-        this.#edits.push({ from, to: from + address.length, insert: addressOf(target, address, label) });
-    }
     for (const match of this.#at(node).matchAll(/<img\b[^>]*>/gi)) {
       const [tag] = match;
       const valueOf = (name: string): string =>

@@ -126,6 +126,24 @@ const skippedNamed: Readonly<Record<NamedPart, (names: string) => string>> = {
   chart: names => t('intake.skippedNamed.chart', 'Left out: a chart ({names}).', { names }),
   'damaged-sheet': names =>
     t('intake.skippedNamed.damagedSheet', 'Left out: a damaged sheet ({names}).', { names }),
+  'web-parts': names =>
+    t('intake.skippedNamed.webParts', 'Can’t be shown here: parts of a web page ({names}).', { names }),
+  'link-parts': names =>
+    t(
+      'intake.skippedNamed.linkParts',
+      'Some links open the top of a page, since no heading has their name ({names}).',
+      { names },
+    ),
+  'invalid-formulas': names =>
+    t(
+      'intake.skippedNamed.invalidFormulas',
+      'Some formulas can’t be drawn, and show their source ({names}).',
+      { names },
+    ),
+  'included-files': names =>
+    t('intake.skippedNamed.includedFiles', 'Left out: text that it includes from other files ({names}).', {
+      names,
+    }),
   'long-sheet': names =>
     t('intake.skippedNamed.longSheet', 'Left out: a sheet with too many rows ({names}).', { names }),
 };

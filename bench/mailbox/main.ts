@@ -125,7 +125,9 @@ addCost('2,000 past writers', 'parts', 'count', past.parts);
 const opening = await openingAfterRotations(30);
 addCost('opening after 30 locks', 'requests', 'count', opening.requests, 12);
 addCost('opening after 30 locks', 'traffic', 'bytes', opening.bytes);
-addCost('8 linked members', 'edits downloaded again', 'bytes', (await linkedMembers(8)).partBytes, 0);
+const linked = await linkedMembers(8);
+addCost('8 linked members', 'edits downloaded again', 'bytes', linked.partBytes, 0);
+addCost('8 linked members', 'acknowledgements downloaded', 'bytes', linked.acknowledgementBytes);
 addCost('a waiting tab', 'learns of a part', 'ms', await waitingMs(true), 2000);
 addCost('a waiting tab', 'the same without a socket', 'ms', await waitingMs(false));
 if (values.costs) {

@@ -329,10 +329,25 @@ const plants = [
     'src/space/readers/readers.ts',
     ['record.batch, closesPast)', 'record.batch, false)'],
   ),
+  plant(
+    'acknowledges-memory',
+    0,
+    'a device acknowledges batches that its disk has refused',
+    'src/space/acknowledgements/signer.ts',
+    ['replica.durableClock', 'replica.clock'],
+  ),
+  plant(
+    'acknowledgement-stays-home',
+    0,
+    'a device uploads only its first acknowledgement',
+    'src/services/mailbox/acknowledgement-parts.ts',
+    ['isDue(one) && !isIn(ours, one)', 'isDue(one) && !ours.has(one.deviceId)'],
+  ),
 ];
 
 /** The bugs that one short act finds. The others are sought in whole years. */
 const foundByAct = {
+  club: ['acknowledges-memory', 'acknowledgement-stays-home'],
   phones: ['seat-without-fence', 'stall-unnoticed'],
   families: ['second-child-replaces-first', 'request-loses-its-place', 'closing-drops-answers'],
   lessons: ['glance-gives-deciding-away', 'visitors-hold-tickets', 'clock-cancels-booking'],

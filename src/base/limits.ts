@@ -47,6 +47,10 @@ export const mailboxPartsMax = 4096;
 export const mailboxKeptDays = 60;
 /** The room that a mailbox reserves for each uploader's access part: the longest access list fits. */
 export const mailboxAccessBytesMax = 48 * 1024;
+/** Logs that one acknowledgement names, at some 50 bytes each. Of more, it names those that were written last. */
+export const acknowledgedLogsMax = 1024;
+/** Devices whose acknowledgements are kept. Any member can make keys, and sign with them. */
+export const acknowledgingDevicesMax = 1024;
 /** Bytes of parts in one answer. The server holds an answer in memory while it sends it. */
 export const mailboxPageBytesMax = 2 * 1024 * 1024;
 /**

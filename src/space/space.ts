@@ -110,6 +110,7 @@ export class Space {
   #reported: SpaceStatus;
   #mustReopen = false;
   #isReportQueued = false;
+  #isAcknowledging = false;
   #closing: Promise<void> | undefined;
 
   private constructor(
@@ -149,6 +150,7 @@ export class Space {
         if (this.#watchers.size > 0) this.#changed();
         this.#adoptSignedName();
         this.presence.poll();
+        this.#startAcknowledging();
       },
       mustReopen: () => this.#ended(),
       finish: () => linger(runtime),
@@ -238,6 +240,18 @@ export class Space {
       this.#named.set(name, document);
     }
     return document as SpaceDocument<Shape>;
+  }
+
+  /** So that the app's users see what a program has stored. A mailbox has started that already. */
+  #startAcknowledging(): void {
+    const { runtime } = this;
+    if (this.#isAcknowledging || !runtime.replica.knowsOthers || runtime.replica.isReader) return;
+    runtime.jobs.poll('loading acknowledgements', async signal => {
+      const { useAcknowledgements } = await import('./services/acknowledgements.ts');
+      signal.throwIfAborted();
+      useAcknowledgements(runtime);
+      this.#isAcknowledging = true;
+    });
   }
 
   #authorOf(replicaId?: ReplicaId): Author | undefined {

@@ -107,6 +107,14 @@ export class Coverage {
       return to <= from || this.#has(name, { from, to });
     });
   }
+  /** For each log, its batches up to the first gap. */
+  prefixes(): ReadonlyVectorClock {
+    return new Map(
+      [...this.#ranges].flatMap(([name, [first]]) =>
+        first?.from === this.#baseOf(name) ? [[name, first.to] as const] : [],
+      ),
+    );
+  }
   has(run: Run): boolean {
     return this.#byBranch(run).every(range => this.#has(range.name, range));
   }

@@ -14,7 +14,9 @@ import { equalBytes, toHex, utf8 } from '../../base/bytes.ts';
 import type { BatchId } from '../../base/ids.ts';
 import { mailboxPartsMax } from '../../base/limits.ts';
 import { covers, type ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
+import { isAcknowledgement, type Acknowledgement } from '../../sync/acknowledgement.ts';
 import { decodeBatch, isPack, isSigned, namedBy, signedMessage, type Batch } from '../../sync/batch.ts';
+import { numbersOf, putAcknowledgements } from './acknowledgement-parts.ts';
 import { Archive } from './archive.ts';
 import { endOf, inCausalOrder, runsOf, countIn, joinRuns, type FirstIn } from './coverage.ts';
 import { EarlyStart } from './early-start.ts';
@@ -96,6 +98,10 @@ export class Exchange {
   get covered(): number {
     return this.#inventory.covered;
   }
+  /** As `Inventory.lastKnown`. */
+  lastKnown(): ReadonlyVectorClock {
+    return this.#inventory.lastKnown();
+  }
   /** A writer has changes that did not fit, and they have not come in another way. */
   get isIncomplete(): boolean {
     return [...this.#overflows.values()].some(
@@ -136,7 +142,8 @@ export class Exchange {
     this.#inventory.addLabel(id, summary);
   }
   /** Whether an announced part may hold something that this device lacks. */
-  isNews(id: string): boolean {
+  isNews(id: string, wantsAcknowledgements = true): boolean {
+    if (!wantsAcknowledgements && this.#inventory.labelledKindOf(id) === 'acknowledgements') return false;
     return !this.#inventory.summaries.has(id) && !this.#inventory.coveredLabels().has(id);
   }
 
@@ -226,9 +233,15 @@ export class Exchange {
 
   *#read({ id, owner, isLock }: Part, bytes: Uint8Array): Steps<void> {
     const { device, batches, clock } = yield* openPart(this.#ports, this.#keys, owner, bytes);
-    const listing = decodeListing(batches[0] ?? new Uint8Array());
+    const [first = new Uint8Array()] = batches;
+    if (!isLock && isAcknowledgement(first)) {
+      const acknowledged = numbersOf((yield* wait(this.#ports.receiveAcknowledgements?.(batches))) ?? []);
+      this.#inventory.summaries.set(id, { device, runs: [], kind: 'acknowledgements', acknowledged });
+      return;
+    }
+    const listing = decodeListing(first);
     if (isLock && batches.length === 0 && clock !== undefined) this.#overflows.set(id, { device, clock });
-    else if (isLock && clock !== undefined && equalBytes(batches[0] as Uint8Array, offNotice))
+    else if (isLock && clock !== undefined && equalBytes(first, offNotice))
       this.#offNotices.set(id, { device, clock });
     else if (isLock) this.#accessRecords.push(...batches);
     else if (listing.ok) this.#inventory.listings.set(id, listing.value);
@@ -340,6 +353,14 @@ export class Exchange {
     if (yield* this.archive.makeRoom()) return yield* this.upload();
     yield* this.#noteOverflow();
     return failure;
+  }
+
+  /** As `putAcknowledgements`. */
+  uploadAcknowledgements(
+    current: readonly Acknowledgement[],
+    isDue: (acknowledgement: Acknowledgement) => boolean,
+  ): Steps<MailboxFailure | undefined> {
+    return putAcknowledgements(this.#inventory, this.#uploader, current, isDue);
   }
 
   /** A few new batches replace this device's small parts, so that a writer leaves few parts behind (MAIL7). */

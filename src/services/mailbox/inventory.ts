@@ -4,6 +4,7 @@
  * from a **label** (the same for one new part, sent with its announcement).
  */
 import { fromHex } from '../../base/bytes.ts';
+import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { BatchLog } from '../../sync/batch-log.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { Numbered } from '../../sync/branches.ts';
@@ -81,12 +82,13 @@ export class Inventory {
   isWriter(device = ''): boolean {
     return device === this.device || (device !== '' && this.#log.gate?.mayWrite(fromHex(device)) !== false);
   }
-  /** An owner can withdraw its parts, so only those of writers are relied on. */
+  /** The parts that can hold batches. An owner can withdraw its parts, so only those of writers are relied on. */
   reliableParts(kind?: PartKind): Part[] {
     return this.parts.filter(
       part =>
         !part.isLock &&
         this.isWriter(this.summaries.get(part.id)?.device) &&
+        this.summaries.get(part.id)?.kind !== 'acknowledgements' &&
         (kind === undefined || this.kindOf(part) === kind),
     );
   }
@@ -98,6 +100,15 @@ export class Inventory {
     );
   }
 
+  /** What the mailbox held when it was last listed, which may have been in an earlier visit. */
+  lastKnown(): ReadonlyVectorClock {
+    const summaries = [...this.summaries.values()].filter(({ device }) => this.isWriter(device));
+    return new Coverage(
+      this.batchLog,
+      summaries.flatMap(({ runs }) => runs),
+    ).prefixes();
+  }
+
   writersListings(): Listing[] {
     return this.reliableParts('listing').flatMap(({ id }) => this.listings.get(id) ?? []);
   }
@@ -106,6 +117,9 @@ export class Inventory {
     this.#labels.set(id, summary);
     for (const oldest of [...this.#labels.keys()].slice(0, -labelsMax)) this.#labels.delete(oldest);
   }
+  labelledKindOf(id: string): PartKind | undefined {
+    return this.#labels.get(id)?.kind;
+  }
   /**
    * By part: the labels by which a writer states that a part holds only batches that the log has (MAIL26).
    */
@@ -113,7 +127,10 @@ export class Inventory {
     return new Map(
       [...this.#labels].filter(
         ([, { device, kind, runs }]) =>
-          kind !== 'listing' && this.isWriter(device) && runs.every(run => isLogged(this.#log, run)),
+          kind !== 'listing' &&
+          kind !== 'acknowledgements' &&
+          this.isWriter(device) &&
+          runs.every(run => isLogged(this.#log, run)),
       ),
     );
   }

@@ -16,7 +16,7 @@ const deviceKeyBytes = 32;
 export const listingSizeUnit = 4096;
 
 /** The position of each is its code. */
-const kinds = ['singles', 'packs', 'checkpoint', 'listing'] as const;
+const kinds = ['singles', 'packs', 'checkpoint', 'listing', 'acknowledgements'] as const;
 export type PartKind = (typeof kinds)[number];
 
 /** What a part holds, and the device that vouches for it. */
@@ -25,6 +25,8 @@ export interface Summary {
   readonly runs: readonly Run[];
   /** The notes of version 1.0 do not have it. */
   readonly kind?: PartKind;
+  /** For a part with acknowledgements: the device and the number of each that was current when it was read. */
+  readonly acknowledged?: readonly (readonly [deviceId: string, number: number])[];
 }
 
 export interface Listing {

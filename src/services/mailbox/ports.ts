@@ -14,6 +14,7 @@ import type { MailboxKeys } from './keys.ts';
 import type { Answer, Refusal, Request } from './messages.ts';
 import type { Batch } from '../../sync/batch.ts';
 import type { Item, IngestedPack } from '../../sync/packs/items.ts';
+import type { Acknowledgement } from '../../sync/acknowledgement.ts';
 
 export type Later<T> = T | PromiseLike<T>;
 export type Steps<T> = Generator<unknown, T, unknown>;
@@ -124,6 +125,8 @@ export interface MailboxPorts {
   readSome(logIndexes: readonly number[]): Later<(Batch | undefined)[]>;
   /** Untrusted bytes that claim to be access lists. */
   receiveAccessRecords(records: readonly Uint8Array[]): Later<unknown>;
+  /** Untrusted bytes that claim to be acknowledgements. Returns those that are current. */
+  receiveAcknowledgements?(items: readonly Uint8Array[]): Later<readonly Acknowledgement[]>;
   /** False once any tab of the device has an access list that replaces this key, or that omits the device. */
   isKeyCurrent(): Later<boolean>;
 }

@@ -8,7 +8,7 @@ import { type Batch, isPack, isSigned } from '../../sync/batch.ts';
 import type { Item } from '../../sync/packs/items.ts';
 import type { Inventory } from './inventory.ts';
 import type { MailboxKeys } from './keys.ts';
-import { type PartKind, listingSizeUnit } from './listing.ts';
+import { type PartKind, type Summary, listingSizeUnit } from './listing.ts';
 import { contentOf, encodePart, putBytes, runsOfAll, type Content } from './parts.ts';
 import { wait, type MailboxFailure, type MailboxPorts, type Steps } from './ports.ts';
 import type { Part } from './messages.ts';
@@ -82,6 +82,7 @@ export class Uploader {
     contents: readonly Content[],
     replaced: readonly Part[],
     kind: PartKind = contents.some(({ bytes }) => isPack(bytes)) ? 'packs' : 'singles',
+    acknowledged?: Summary['acknowledged'],
   ): Steps<MailboxFailure | undefined> {
     const inventory = this.#inventory;
     if (!(yield* wait(this.#ports.isKeyCurrent()))) return 'locked';
@@ -90,7 +91,12 @@ export class Uploader {
     );
     const replaces = replaced.map(({ id }) => id);
     const sizeUnit = kind === 'listing' ? listingSizeUnit : 1;
-    const summary = { device: inventory.device, runs: runsOfAll(contents), kind };
+    const summary = {
+      device: inventory.device,
+      runs: runsOfAll(contents),
+      kind,
+      ...(acknowledged && { acknowledged }),
+    };
     const unsent = this.#unsent;
     const bytes =
       unsent !== undefined && isSame(unsent.contents, contents)

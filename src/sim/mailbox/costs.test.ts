@@ -6,8 +6,8 @@ test('[MAIL24] an idle tab does not pay for past writers', { tags: 'slow' }, asy
   expect((await idleHour(20)).bytes).toBeLessThan(30_000);
 });
 
-test('[MAIL7] a writer of ten notes leaves one upload in the mailbox', async () => {
-  expect(await pastWriters(3)).toEqual({ stored: 3, parts: 4 });
+test('[MAIL7] a writer of ten notes leaves one upload in the mailbox, and one acknowledgement', async () => {
+  expect(await pastWriters(3)).toEqual({ stored: 3, parts: 1 + 2 * 3 });
 });
 
 test(
@@ -21,7 +21,9 @@ test(
 );
 
 test('[MAIL26] linked members do not download each other’s edits', { tags: 'rest' }, async () => {
-  expect((await linkedMembers(4)).partBytes).toBe(0);
+  const { partBytes, acknowledgementBytes } = await linkedMembers(4);
+  expect(partBytes).toBe(0);
+  expect(acknowledgementBytes).toBeLessThan(25_000);
 });
 
 test(

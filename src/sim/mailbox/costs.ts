@@ -3,8 +3,12 @@
  * and `bench -- mailbox`.
  */
 import { assert } from '../../base/assert.ts';
+import { voucherBytes } from '../../services/mailbox/keys.ts';
 import { encodeAnswer, encodeRequest } from '../../services/mailbox/messages.ts';
 import { MailboxService } from '../../space/services/mailbox.ts';
+import { isAcknowledgement } from '../../sync/acknowledgement.ts';
+import { decodeBackup } from '../../sync/backup.ts';
+import { signatureBytes } from '../../sync/batch.ts';
 import { VirtualDevice } from '../year/device.ts';
 import { VirtualWorld } from '../year/world.ts';
 
@@ -40,15 +44,22 @@ function inSpace<Value>(
   });
 }
 
-/** Bodies and socket messages, without HTTP's headers. `partBytes`: of downloaded parts. */
+/** The simulator's parts are not encrypted. */
+function hasAcknowledgements(part: Uint8Array): boolean {
+  const backup = decodeBackup(part.subarray(voucherBytes + signatureBytes));
+  return backup.ok && backup.value.batches.some(isAcknowledgement);
+}
+
+/** Bodies and socket messages, without HTTP's headers. `partBytes`: of downloaded parts without acknowledgements. */
 export async function trafficOf({ host }: VirtualWorld, work: () => Promise<unknown>) {
-  const traffic = { requests: 0, bytes: -host.socketBytes, partBytes: 0 };
+  const traffic = { requests: 0, bytes: -host.socketBytes, partBytes: 0, acknowledgementBytes: 0 };
   host.intercept = async (request, _address, serve) => {
     const answer = await serve();
     traffic.requests++;
     traffic.bytes += encodeRequest(request).length + encodeAnswer(answer).length;
     for (const { bytes } of answer.type === 'parts' ? answer.parts : [])
-      traffic.partBytes += bytes?.length ?? 0;
+      if (bytes !== undefined)
+        traffic[hasAcknowledgements(bytes) ? 'acknowledgementBytes' : 'partBytes'] += bytes.length;
     return answer;
   };
   await work();

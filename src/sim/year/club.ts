@@ -4,6 +4,7 @@ import { copyLog } from '../../space/backup/copy-log.ts';
 import type { Candidate } from '../../space/access/api.ts';
 import { within } from '../../space/until.ts';
 import { Checkers } from './checkers.ts';
+import { Claims } from './claims.ts';
 import { Guests } from './guests.ts';
 import { Member } from './member.ts';
 import { features, pairOf, type Step, type YearPlan } from './plan.ts';
@@ -40,6 +41,7 @@ export class Club {
   readonly #world: VirtualWorld;
   readonly #plan: YearPlan;
   readonly #checkers: Checkers;
+  readonly #claims: Claims;
   readonly #attachments: Attachments;
   readonly #bookings: Bookings;
   readonly #guests: Guests;
@@ -60,6 +62,7 @@ export class Club {
     this.#plan = plan;
     const count = (name: string): void => this.#count(name);
     this.#checkers = new Checkers(world, count);
+    this.#claims = new Claims(world, count);
     this.#attachments = new Attachments(world, count);
     this.#rights = new Rights(world, count);
     this.#erasures = new Erasures(world, count);
@@ -110,6 +113,7 @@ export class Club {
       if (compactsAfter.includes(step)) this.#compact();
       await world.sleep(step.pauseMs);
       this.#checkers.afterStep(members);
+      this.#claims.afterStep(members);
       this.#attachments.afterStep(members);
       this.#bookings.afterStep(members);
       await this.#guests.afterStep(members);
@@ -133,6 +137,9 @@ export class Club {
       await this.#erasures.check(this.founder, staying());
     });
     await this.#rights.endedCodes(this.founder);
+    this.story.push('then each visits twice, alone');
+    for (const { runtime } of members.filter(member => !staying().includes(member))) await runtime.stop();
+    await this.#claims.throughMailbox(this.founder, staying());
   }
 
   async #found(founder: Member): Promise<void> {

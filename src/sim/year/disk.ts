@@ -12,6 +12,7 @@ import { MemoryStore } from '../../storage/memory-store.ts';
 import type { CommitResult, PackReader, Store, StoreTransaction } from '../../storage/store.ts';
 import type { VirtualWorld } from './world.ts';
 import { TransientFailure } from '../../space/runtime/failures.ts';
+import { batchesInPacks } from './unpack.ts';
 
 type Tables = MemoryStore['rows'];
 
@@ -22,6 +23,8 @@ const shallowCopy = (tables: Tables): Tables =>
 
 export class VirtualDisk {
   readonly store = new MemoryStore();
+  /** The id of every batch that it has ever held. */
+  readonly everStored = new Set<BatchId>();
   keyring: Keyring | undefined;
   mailboxNotes: string | undefined;
   isFounder = true;
@@ -120,6 +123,7 @@ export class VirtualDisk {
   copyFrom(other: VirtualDisk): void {
     Object.assign(this.store.rows, structuredClone(other.store.rows));
     this.#unsynced = undefined;
+    for (const id of other.everStored) this.everStored.add(id);
     this.keyring = other.keyring;
     this.mailboxNotes = other.mailboxNotes;
     this.isFounder = other.isFounder;
@@ -151,6 +155,8 @@ export class VirtualDisk {
     if ((transaction.fencingToken ?? this.fencingToken) !== this.fencingToken)
       return { ok: false, reason: 'closed' };
     this.onCommit?.(transaction);
+    for (const { batchId } of transaction.batches ?? []) this.everStored.add(batchId);
+    for (const { id } of batchesInPacks(transaction.packs ?? [])) this.everStored.add(id);
     if (transaction.durability === 'strict') this.sync();
     else {
       this.#unsynced ??= { before: shallowCopy(this.store.rows), transactions: [] };

@@ -123,6 +123,7 @@ export const yearScenario: AsyncScenario = {
     ),
     ...fromSeeds(20, 'undoChecks', 'takeBackChecks', 'leftSpotChecks', 'clashChecks', 'repairs'),
     ...fromSeeds(20, 'readerChecks', 'restoredForReaders', 'lateForReaders', 'renewedReaders', 'readerForks'),
+    ...fromSeeds(20, 'claimChecks', 'completeClaimChecks', 'quietVisitChecks'),
     ...fromSeeds(20, 'checkpointStarts', 'falseCheckpoints'),
     ...fromSeeds(500, ...pairs),
   },

@@ -8,8 +8,7 @@ import type { MailboxFailure, Reply } from '../../services/mailbox/ports.ts';
 import { Transfers, type Send } from '../../services/mailbox/transfers.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
-import { MailboxNotes } from './notes.ts';
-import { type MailboxAdapter } from './ports.ts';
+import { loadNotes } from './notes.ts';
 import { run } from './run.ts';
 
 export const unreachable: Reply = { type: 'refused', reason: 'unreachable' };
@@ -31,7 +30,6 @@ export class MailboxConnection {
   readonly #isCutOff: () => boolean;
   /** By server. */
   readonly #hosts = new Map<string, { readonly client: HostClient; readonly transfers: Transfers }>();
-  #loaded: { readonly adapter: MailboxAdapter; readonly notes: MailboxNotes } | undefined;
 
   constructor(runtime: SpaceRuntime, isCutOff: () => boolean) {
     this.#runtime = runtime;
@@ -50,11 +48,8 @@ export class MailboxConnection {
     this.#hosts.get(server)?.transfers.reconnected();
   }
 
-  async load(): Promise<{ readonly adapter: MailboxAdapter; readonly notes: MailboxNotes }> {
-    const adapter =
-      this.#loaded?.adapter ?? (await this.#runtime.platform.load.mailbox(this.#runtime.spaceId));
-    this.#loaded ??= { adapter, notes: new MailboxNotes(adapter) };
-    return this.#loaded;
+  load(): ReturnType<typeof loadNotes> {
+    return loadNotes(this.#runtime);
   }
 
   async request(server: string | undefined, request: Request, signal: AbortSignal): Promise<Reply> {

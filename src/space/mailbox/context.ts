@@ -1,6 +1,7 @@
 /** The options of a space's mailbox, and the state that its modules share. */
 import type { GuestEndings } from '../../services/guest-links/endings.ts';
 import type { Replica } from '../../replica/replica.ts';
+import type { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
 import type { Jobs } from '../runtime/jobs.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import type { MailboxConnection } from './connection.ts';
@@ -26,6 +27,7 @@ export interface MailboxContext {
   /** It is `runtime.replica` as long as `jobs` are not cancelled. */
   readonly replica: Replica;
   readonly jobs: Jobs;
+  readonly acknowledgements: Acknowledgements;
   readonly options: Required<MailboxOptions>;
   readonly setting: MailboxSetting;
   readonly connection: MailboxConnection;

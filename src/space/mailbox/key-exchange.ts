@@ -4,11 +4,15 @@
  * next request once the key is replaced, so nothing that it has learned is ever applied to another key's
  * mailbox.
  */
+import { toHex } from '../../base/bytes.ts';
 import { errorMessage } from '../../base/errors.ts';
+import type { DeviceId } from '../../base/ids.ts';
 import type { ReadonlyVectorClock } from '../../clocks/vector-clock.ts';
 import type { Announcement } from '../../services/mailbox/announcements.ts';
 import { Exchange } from '../../services/mailbox/exchange.ts';
+import { Inventory } from '../../services/mailbox/inventory.ts';
 import { fileMailboxKeysOf, mailboxKeysOf, type MailboxKeys } from '../../services/mailbox/keys.ts';
+import type { Summary } from '../../services/mailbox/listing.ts';
 import type { Request } from '../../services/mailbox/messages.ts';
 import type { MailboxFailure, MailboxPorts, Steps, Reply } from '../../services/mailbox/ports.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
@@ -55,6 +59,8 @@ export class KeyExchange {
   readonly #context: MailboxContext;
   /** See `doubt`. */
   #isInDoubt = true;
+  /** What earlier visits have read, for a device that is offline from the start. */
+  #noted: Inventory | undefined;
 
   constructor(context: MailboxContext) {
     this.#context = context;
@@ -76,6 +82,10 @@ export class KeyExchange {
       exchange.covered === replica.delivered.length &&
       this.servesReaders(replica.clock)
     );
+  }
+  /** As `Inventory.lastKnown`. Undefined until the notes are read. */
+  lastKnown(): ReadonlyVectorClock | undefined {
+    return (this.opened?.exchange ?? this.#noted)?.lastKnown();
   }
   /** Whether a reading link that was made here opens these batches. */
   servesReaders(clock: ReadonlyVectorClock): boolean {
@@ -131,7 +141,25 @@ export class KeyExchange {
     await this.#context.runtime.locks.readers?.settle();
     const failure = (await this.#run(exchange.upload())) ?? (readers && (await this.#run(readers.upload())));
     changed();
+    await this.#storeNotes(this.opened);
     return failure === undefined;
+  }
+
+  /** ACK6. After a refusal the next round tries again. */
+  async uploadAcknowledgements(withOwn: boolean): Promise<void> {
+    const { acknowledgements, replica, setting } = this.#context;
+    const { opened } = this;
+    const isOnlyWriters = replica.gate === undefined || this.keys.readers !== undefined;
+    if (opened === undefined || this.outcome.type !== 'done' || !setting.uploads || !isOnlyWriters) return;
+    const isOwn = ({ deviceId }: { readonly deviceId: DeviceId }): boolean => deviceId === replica.deviceId;
+    const current = acknowledgements.table.all().sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
+    if (current.length === 0) return;
+    await this.#run(
+      opened.exchange.uploadAcknowledgements(current, one =>
+        isOwn(one) ? withOwn : !acknowledgements.isPresent(one.deviceId),
+      ),
+    );
+    await this.#storeNotes(opened);
   }
 
   /** True if another step is due soon. It stops between two parts once it `mustYield`. */
@@ -151,7 +179,9 @@ export class KeyExchange {
       await this.#run(this.opened.exchange.receiveLabel(id, label));
   }
   isNews(partId: string): boolean {
-    return this.opened?.exchange.isNews(partId) !== false;
+    // A device with links gets acknowledgements there, and a class would fetch each of them thirty times.
+    const isAlone = [...this.#context.replica.links].length === 0;
+    return this.opened?.exchange.isNews(partId, isAlone) !== false;
   }
 
   async salvage(): Promise<void> {
@@ -175,6 +205,7 @@ export class KeyExchange {
     const { guestEndings, jobs, options, replica, runtime, setting, switchOn } = this.#context;
     if (!replica.isOnline) {
       this.isFetched = false;
+      if (this.opened === undefined) await this.#readNotes();
       return 'unreachable';
     }
     const opened = await this.#open();
@@ -295,6 +326,12 @@ export class KeyExchange {
     return setting.isOn ? files.refresh(!options.isUnattended) : undefined;
   }
 
+  async #readNotes(): Promise<void> {
+    const { connection, replica, runtime } = this.#context;
+    const { parts } = await (await connection.load()).notes.summaries(this.keys.name);
+    this.#noted = new Inventory(replica, toHex(runtime.platform.device.deviceKey), parts);
+  }
+
   #storeNotes({ exchange, readers, notes }: Opened): Promise<void> {
     this.#context.jobs.signal.throwIfAborted();
     return notes.storeSummaries(this.keys.name, exchange.summaries, readers?.exchange.summaries ?? []);
@@ -307,9 +344,15 @@ export class KeyExchange {
   async #open(): Promise<Opened> {
     if (this.opened !== undefined) return this.opened;
     const context = this.#context;
-    const { changed, connection, jobs, options, replica, runtime, setting } = context;
+    const { acknowledgements, changed, connection, jobs, options, replica, runtime, setting } = context;
     const { adapter, notes } = await connection.load();
     const { parts, readersParts } = await notes.summaries(this.keys.name);
+    // A part is read again if what it had was not stored.
+    if (parts.some(([, { acknowledged }]) => acknowledged)) await acknowledgements.table.load();
+    const isKept = ({ acknowledged = [] }: Summary): boolean =>
+      acknowledged.every(
+        ([deviceId, number]) => acknowledgements.table.numberOf(deviceId as DeviceId) >= number,
+      );
     jobs.signal.throwIfAborted();
     const uploadKey = (name: string) => notes.uploadKey(name);
     const keepers = new Keepers(runtime, uploadKey);
@@ -326,7 +369,12 @@ export class KeyExchange {
       uploadKey,
       keeperOf: keys => keepers.keeperOf(keys),
     });
-    const exchange = new Exchange(ports, replica, this.keys, parts);
+    const exchange = new Exchange(
+      { ...ports, receiveAcknowledgements: items => acknowledgements.receive(items) },
+      replica,
+      this.keys,
+      parts.filter(([, summary]) => isKept(summary)),
+    );
     const readers = this.keys.readers && new ReadersMailbox(ports, replica, this.keys.readers, readersParts);
     const { clock, random } = runtime.platform;
     const handover = new KeyHandover(

@@ -1,10 +1,14 @@
 /**
  * What a device stores about a space's mailboxes: its upload keys, and what the parts (uploads) that it has
  * read hold. Without the notes it fetches everything again, and its earlier parts can no longer be merged.
+ * They also have the devices' acknowledgements, with or without a mailbox.
  */
+import { fromBase64Url, toBase64Url } from '../../base/bytes.ts';
 import type { Summary } from '../../services/mailbox/listing.ts';
 import type { UploadKey } from '../../services/mailbox/ports.ts';
 import { ignoreExpected } from '../runtime/failures.ts';
+import type { SpaceRuntime } from '../runtime/space-runtime.ts';
+import type { MailboxAdapter } from './ports.ts';
 import type { EarlierMailbox } from '../../services/mailbox/handover.ts';
 
 /** One text, which all tabs of the device share. */
@@ -37,6 +41,8 @@ interface Notes {
   readonly before?: { readonly name: string; readonly ids: readonly string[] } | undefined;
   /** By name. Versions before 1.2 drop it, and then all are checked again. */
   readonly earlier?: [string, EarlierMailbox][];
+  /** Each device's current one, in base64url. */
+  readonly acknowledgements?: readonly string[];
 }
 
 function notesOf(text: string | undefined): Notes {
@@ -49,6 +55,7 @@ function notesOf(text: string | undefined): Notes {
       readersParts = [],
       before,
       earlier = [],
+      acknowledgements = [],
     } = JSON.parse(text ?? '') as Notes;
     const isSound =
       (version as number) === 1 &&
@@ -62,6 +69,7 @@ function notesOf(text: string | undefined): Notes {
         readersParts,
         before,
         earlier: earlier.filter(Array.isArray),
+        acknowledgements: acknowledgements.filter(one => typeof one === 'string'),
       };
   } catch {
     // Unreadable notes count as none.
@@ -71,9 +79,15 @@ function notesOf(text: string | undefined): Notes {
 
 const idsOf = (parts: readonly [string, Summary][]): string[] => parts.map(([id]) => id);
 
+const acknowledgementsIn = (text: string | undefined): Uint8Array[] =>
+  (notesOf(text).acknowledgements ?? []).flatMap(one => fromBase64Url(one) ?? []);
+
 export class MailboxNotes {
   readonly #adapter: NotesAdapter;
   readonly #keys = new Map<string, UploadKey>();
+  /** Settles when the last update has ended. A file takes one at a time. */
+  #updated: Promise<unknown> = Promise.resolve();
+  #isClosed = false;
   #stored = '';
   /** As last read or stored, in JSON. */
   #earlier: string | undefined;
@@ -96,13 +110,11 @@ export class MailboxNotes {
     const ids = idsOf([...parts, ...readersParts]).join();
     if (ids === this.#stored) return;
     this.#stored = ids;
-    await this.#adapter.notes
-      .update(text => {
-        const notes = notesOf(text);
-        const before = notes.name === name ? notes.before : { name: notes.name, ids: idsOf(notes.parts) };
-        return JSON.stringify({ ...notes, name, parts, readersParts, before });
-      })
-      .catch(ignoreExpected);
+    await this.#update(text => {
+      const notes = notesOf(text);
+      const before = notes.name === name ? notes.before : { name: notes.name, ids: idsOf(notes.parts) };
+      return JSON.stringify({ ...notes, name, parts, readersParts, before });
+    });
   }
 
   /** The parts that this device has read in that mailbox, if it is one of the last two. */
@@ -120,10 +132,23 @@ export class MailboxNotes {
 
   async storeEarlierMailboxes(earlier: [string, EarlierMailbox][]): Promise<void> {
     if (JSON.stringify(earlier) === this.#earlier) return;
-    const stored = await this.#adapter.notes
-      .update(text => JSON.stringify({ ...notesOf(text), earlier }))
-      .catch(ignoreExpected);
+    const stored = await this.#update(text => JSON.stringify({ ...notesOf(text), earlier }));
     if (stored !== undefined) this.#earlier = JSON.stringify(earlier);
+  }
+
+  async acknowledgements(): Promise<Uint8Array[]> {
+    return acknowledgementsIn(await this.#adapter.notes.read().catch(ignoreExpected));
+  }
+
+  /** Resolves with what is stored then, or with undefined if the disk refuses. */
+  async updateAcknowledgements(
+    change: (stored: readonly Uint8Array[]) => readonly Uint8Array[],
+  ): Promise<Uint8Array[] | undefined> {
+    const stored = await this.#update(text => {
+      const acknowledgements = change(acknowledgementsIn(text)).map(bytes => toBase64Url(bytes));
+      return JSON.stringify({ ...notesOf(text), acknowledgements });
+    });
+    return stored === undefined ? undefined : acknowledgementsIn(stored);
   }
 
   /** If the disk refuses a new key, it serves this tab alone: a full disk must not stop uploads. */
@@ -135,9 +160,43 @@ export class MailboxNotes {
       const notes = notesOf(text);
       return JSON.stringify({ ...notes, keys: { [name]: made, ...notes.keys } });
     };
-    const { keys } = notesOf(await this.#adapter.notes.update(withKey).catch(ignoreExpected));
+    const { keys } = notesOf(await this.#update(withKey));
     const key = await this.#adapter.importUploadKey(keys[name] ?? made);
     this.#keys.set(name, key);
     return key;
   }
+
+  /** Nothing is written once this has resolved, so the space can be deleted. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#updated;
+  }
+
+  /** Resolves with undefined if the disk refuses. */
+  #update(change: (text: string | undefined) => string): Promise<string | undefined> {
+    const updated = this.#updated.then(() =>
+      this.#isClosed ? undefined : this.#adapter.notes.update(change).catch(ignoreExpected),
+    );
+    this.#updated = Promise.allSettled([updated]);
+    return updated;
+  }
+}
+
+interface LoadedNotes {
+  readonly adapter: MailboxAdapter;
+  readonly notes: MailboxNotes;
+}
+const loaded = new WeakMap<SpaceRuntime, LoadedNotes>();
+
+/** The same for all services of a runtime. Rejects if the adapter's code does not load. */
+export async function loadNotes(runtime: SpaceRuntime): Promise<LoadedNotes> {
+  const adapter = loaded.get(runtime)?.adapter ?? (await runtime.platform.load.mailbox(runtime.spaceId));
+  const shared = loaded.get(runtime) ?? { adapter, notes: new MailboxNotes(adapter) };
+  loaded.set(runtime, shared);
+  if (runtime.state === 'closed') await shared.notes.close();
+  return shared;
+}
+
+export async function closeNotes(runtime: SpaceRuntime): Promise<void> {
+  await loaded.get(runtime)?.notes.close();
 }

@@ -93,6 +93,14 @@ export class MailboxSchedule {
       });
   }
 
+  /** `isLeaving`: the page may be about to close. Until then, a crowd gets this device's own on its links. */
+  uploadAcknowledgements(isLeaving = false): Promise<unknown> {
+    const withOwn = isLeaving || [...this.#context.replica.links].length < crowdLinksMin;
+    return this.job.between('uploading acknowledgements', () =>
+      this.#exchange.uploadAcknowledgements(withOwn),
+    );
+  }
+
   tick(): void {
     const wallMs = this.#context.runtime.platform.clock.wallMs();
     if (wallMs - this.#tickedMs > sleptMs) this.wake();
@@ -159,6 +167,7 @@ export class MailboxSchedule {
       throw new TransientFailure(`the exchange has failed: ${exchange.failure}`);
     if (exchange.holdsAll || !setting.uploads) this.#pending = { type: 'none' };
     this.job.runIn(this.#pending.type === 'none' ? this.#pollMs : this.#pauseMs(this.#pending));
+    void this.uploadAcknowledgements();
     // Nobody waits for it, so it gives way to the next round.
     void this.job.between('archiving in the mailbox', async () => {
       if (!this.job.isQueued && (await exchange.archive(() => this.job.isQueued)))

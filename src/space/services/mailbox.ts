@@ -23,10 +23,13 @@ import type { HostEvent } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
 import type { SpaceRuntime } from '../runtime/space-runtime.ts';
 import { endsWithin, within } from '../until.ts';
+import { useAcknowledgements, type AcknowledgementService } from './acknowledgements.ts';
 import { startedFiles, startedNames } from './started.ts';
 
 /** Closing lets a step of archiving run this long. A script may never stay for longer. */
 const archivedWithinMs = 2000;
+/** It waits this long for the last acknowledgement, which the next visit can also upload. */
+const acknowledgedWithinMs = 3000;
 /** How long a key rotation, or closing, waits for the mailbox: a slow host must prevent neither. */
 const catchUpDeadline: Deadline = { minMs: 10_000, roundTrips: 12, maxMs: 60_000 };
 
@@ -41,7 +44,8 @@ export class MailboxService implements Mailbox, Service {
   /** @internal Keeps Vue from wrapping it in a proxy, which would lack its private fields. */
   readonly [Symbol.toStringTag] = 'Mailbox';
   readonly #runtime: SpaceRuntime;
-  readonly #shared: Omit<MailboxContext, 'replica' | 'jobs'>;
+  readonly #shared: Omit<MailboxContext, 'replica' | 'jobs' | 'acknowledgements'>;
+  readonly #acknowledgements: AcknowledgementService;
   readonly #subscribers = new Listeners();
   readonly #closing = new AbortController();
   #latest: KeySession;
@@ -58,6 +62,7 @@ export class MailboxService implements Mailbox, Service {
       ...given,
     };
     this.#runtime = runtime;
+    this.#acknowledgements = useAcknowledgements(runtime);
     this.#shared = {
       runtime,
       options,
@@ -83,6 +88,9 @@ export class MailboxService implements Mailbox, Service {
     const subscriptions = [
       runtime.driver.subscribe(stepped),
       runtime.locks.subscribe(resumeAfterOffer),
+      this.#acknowledgements.subscribe(deviceId => {
+        if (deviceId === runtime.replica.deviceId) void this.#session.schedule.uploadAcknowledgements();
+      }),
       runtime.platform.network.mesh.subscribe(event => {
         if (!this.#isClosed) this.#session.schedule.onTransportEvent(event);
       }),
@@ -163,6 +171,17 @@ export class MailboxService implements Mailbox, Service {
     return this.#session.exchange.opened?.exchange.holds(clock) === true;
   }
 
+  /** @internal What the mailbox held when it was last listed, also in an earlier visit. It is only for screens. */
+  lastKnown(): ReadonlyVectorClock | undefined {
+    return this.#session.exchange.lastKnown();
+  }
+  /** @internal Signs and uploads this device's acknowledgement now, before it leaves. Never rejects. */
+  async acknowledge(): Promise<void> {
+    const { context, schedule } = this.#session;
+    await context.acknowledgements.flush();
+    await schedule.uploadAcknowledgements(true);
+  }
+
   /** A request to another mailbox on the same server. */
   async request(request: Request): Promise<Reply> {
     const { connection, jobs, replica } = this.#session.context;
@@ -213,7 +232,10 @@ export class MailboxService implements Mailbox, Service {
     const { schedule } = this.#session;
     const { isCurrent, isFirstFetchDone } = this.#status;
     if (this.#runtime.platform.host.isVisible()) schedule.wake();
-    else if (this.#shared.setting.uploads && isFirstFetchDone && !isCurrent) schedule.uploadNow();
+    else if (this.#shared.setting.uploads && isFirstFetchDone) {
+      if (!isCurrent) schedule.uploadNow();
+      void this.acknowledge();
+    }
   }
   tick(): void {
     this.#session.schedule.tick();
@@ -234,6 +256,8 @@ export class MailboxService implements Mailbox, Service {
       await within(platform, this.catchUpMs, driver, () => !this.isSending);
     // The round that has sent the last file also empties the earlier mailbox.
     if (exchange.isFetched && this.#status.keepsEarlier && this.#status.isCurrent) await this.catchUp();
+    if (exchange.isFetched && setting.uploads)
+      await endsWithin(platform, acknowledgedWithinMs, this.acknowledge());
     if (runtime.replica.history !== undefined)
       await endsWithin(platform, archivedWithinMs, schedule.job.drained());
     this.close();
@@ -256,7 +280,8 @@ export class MailboxService implements Mailbox, Service {
   }
   #startSession(): KeySession {
     const { jobs, platform, replica } = this.#runtime;
-    const context = { ...this.#shared, replica, jobs: new Jobs(platform, jobs.signal) };
+    const acknowledgements = this.#acknowledgements.current;
+    const context = { ...this.#shared, replica, acknowledgements, jobs: new Jobs(platform, jobs.signal) };
     if (this.#isClosed) context.jobs.cancel();
     const exchange = new KeyExchange(context);
     return { context, exchange, schedule: new MailboxSchedule(context, exchange) };

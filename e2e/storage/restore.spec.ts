@@ -6,6 +6,7 @@ import { linkOf, accessStateOf, lockWithout } from '../access/rotation.ts';
 import { expect, test } from '../support/test.ts';
 import { PeerProcess } from './vault-process.ts';
 import { Writer } from '../support/writer.ts';
+import { makeLink } from '../guests/guest-screens.ts';
 
 interface Saved {
   readonly name: string;
@@ -78,6 +79,8 @@ test('remove someone, back up, lose every device: a fresh one has the bookings, 
   await loseAll(browser);
 
   const fresh = new Booker(await device(browser, server.url, 'Anna'), 'Anna');
+  await restore(fresh.writer, [files[1]]);
+  await expect(fresh.page.getByText('That file has only the link.')).toBeVisible();
   await restore(fresh.writer, files);
   await expect(fresh.writer.editor).toContainText('Dig first.');
   await expect.poll(() => roleOf(fresh.writer)).toBe('writer');
@@ -114,6 +117,32 @@ test('remove someone, back up, lose every device: a fresh one has the bookings, 
   await expect(fresh.wish('Friday')).toHaveText('Confirmed');
   await expect(fresh.slot('Monday').locator('.owner')).toHaveText('Ana');
   expect([fresh, bo, reader].flatMap(({ writer }) => writer.errors)).toEqual([]);
+});
+
+test('taking over a restored space asks for a name, removes the lost device, and names the guest links that end @rest', async ({
+  browser,
+  plainServer,
+}) => {
+  const [ana] = (await bookers(browser, plainServer.url, ['Ana'], { voters: 1, slots: ['Monday'] })) as [
+    Booker,
+  ];
+  await makeLink(ana.page, 'Hall');
+  const files = await backUp(ana.writer);
+  await loseAll(browser);
+
+  const fresh = new Booker(await Writer.open(await browser.newContext(), plainServer.url), 'Anna');
+  await restore(fresh.writer, files);
+  await fresh.go('Hall');
+  await button(fresh.page, 'They’re gone for good…').click();
+  const dialog = fresh.page.getByRole('dialog');
+  await expect(dialog).toContainText('This ends the guest link of “Hall”.');
+  await expect(dialog.getByRole('checkbox', { name: 'Remove the lost device of Ana' })).toBeChecked();
+  await dialog.getByLabel('Your name, for the others to see').fill('Anna');
+  await button(fresh.page, 'Confirm here from now on').click();
+  await expect(fresh.deciding).toContainText('You confirm bookings.');
+  await expect(fresh.page.getByText('You are now the admin.')).toBeVisible();
+  expect((await accessStateOf(fresh.writer))?.lock?.devices).toHaveLength(1);
+  expect(await fresh.page.evaluate(() => globalThis.peerloom?.session.profile().name)).toBe('Anna');
 });
 
 test('a device restored from a backup that lacks the current invitation link continues with a new link @slow', async ({

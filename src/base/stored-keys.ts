@@ -100,6 +100,7 @@ export const storedKeys = {
     names: content,
     'names/*': copyOf('guest-name'),
     'rule-changes': content,
+    'poll-comments': personal,
   },
   bookings: {
     ...answerable,
@@ -114,6 +115,7 @@ export const storedKeys = {
     wishes: bookkeeping,
     'wishes/*/for': bookkeeping,
     'wishes/*/place': bookkeeping,
+    'wishes/*/member': bookkeeping,
     'wishes/*/who': [ofSlot, copyOf('guest-name')],
     'wishes/*/reply': [ofSlot, reply],
     waiting: bookkeeping,

@@ -264,6 +264,34 @@ test('[GUEST3] turning on reading links keeps the guest link, and its key goes t
   }),
 );
 
+test('[GUEST12] a guest keeps their name under the next link', () =>
+  withLink(shiftsId, async ({ ana, world, link, settle }) => {
+    const storage = new Map<string, string>();
+    const quin = await openAsGuest(world, link, storage);
+    await book(quin, 0, 'Quin');
+    await settle(quin);
+    await keepOnly(world, ana);
+    await settle(quin);
+    expect(quin.state).toBe('ended');
+    const back = await openAsGuest(world, await linkTo(ana, shiftsId), storage);
+    expect(back.people.map(({ answer }) => answer.name)).toEqual(['Quin']);
+  }));
+
+test('a member’s later visit makes no request that the host refuses', () =>
+  withLink(shiftsId, async ({ ana, world, pia, settle }) => {
+    await book(pia, 0);
+    await ana.runtime.close();
+    const refused: string[] = [];
+    world.host.intercept = async (request, _from, serve) => {
+      const reply = await serve();
+      if (reply.type === 'refused' && request.type === 'put') refused.push(reply.reason);
+      return reply;
+    };
+    await ana.visit();
+    await settle();
+    expect([statesOf(pia), refused]).toEqual([['confirmed'], []]);
+  }));
+
 test(
   '[GUEST12] erasing reaches published pages, keys, and removed and replaced names, also if the host is down',
   { tags: 'slow' },
@@ -302,7 +330,10 @@ test(
       for (const member of [ana, bo, eli]) expect(foundIn(await diskOf(member))).toEqual([]);
       expect(foundIn(mailboxesOf(world, [ana, bo, eli]))).toEqual([]);
       expect([pia.state, quin.state, reader.state]).toEqual(['ended', 'ended', 'ended']);
-      expect([...storage.values()].join()).not.toContain('Quin');
+      // Only their name stays, for the document's next link.
+      expect([...storage].filter(([, value]) => value.includes('Quin'))).toEqual([
+        [expect.stringMatching(/^peerloom\/guest\/name\//), 'Quin'],
+      ]);
       expect(votersOn(bo)[0]).toBe('Quin (guest)');
     }),
 );

@@ -103,7 +103,7 @@ export class GuestPerson {
     });
     return {
       revision: receipt.revision,
-      name: own.name,
+      name: own.name || (this.#storage.get(this.#nameKey) ?? ''),
       replies: Object.fromEntries(replies),
       // A receipt never has these.
       questionReplies: own.questionReplies,
@@ -178,6 +178,11 @@ export class GuestPerson {
     if (own.revision === this.receipt?.revision && Object.keys(own.replies).length > 0)
       this.#write('counted ', JSON.stringify(own));
     this.#write('', JSON.stringify(answer));
+    if (answer.name !== this.#storage.get(this.#nameKey)) this.#storage.set(this.#nameKey, answer.name);
+  }
+  /** Like the seed, their name outlasts a link: no view has it, and their bookings show under the next link. */
+  get #nameKey(): string {
+    return `peerloom/guest/name/${this.id}`;
   }
 
   /** By `since`: the fewest rivals that were counted for each request that is only sent (GUEST18). */

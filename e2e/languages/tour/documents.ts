@@ -129,6 +129,9 @@ export const datePoll: Journey = async tour => {
   await tour.dialog.locator('.primary').click();
   await page.locator('.reply').filter({ visible: true }).first().click();
   await page.locator('.result').first().click();
+  await tour.find('textbox', 'Comment').fill(tour.own('Nur abends'));
+  await tour.press('Send');
+  await tour.find('textbox', 'Name of the poll').scrollIntoViewIfNeeded();
   await tour.look('date-poll', tour.inside('ws-name-prompt'));
   await tour.menu('date-menu', () => page.locator('.dates ws-menu').first().getByRole('button').click());
 };

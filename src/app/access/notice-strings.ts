@@ -232,6 +232,12 @@ export const notices = {
       'Members’ devices keep everything. Leave this one open until the new copy is complete.',
     ),
   ],
+  newAdmin: (name: string | undefined) => [
+    name === undefined
+      ? t('lockNotice.newAdmin.you', 'You are now the admin.')
+      : t('lockNotice.newAdmin.other', '{name} is now the admin.', { name }),
+    t('lockNotice.readingOn.linkSharedSo', 'The link shared so far keeps working.'),
+  ],
   readingOn: (name: string | undefined) => [
     name === undefined
       ? t('lockNotice.readingOn.youTurnedOn', 'You turned on reading links.')

@@ -177,7 +177,13 @@ export class WsLocks extends LitElement {
       went,
       lock.devices.map(({ deviceId }) => deviceId),
     );
-    const text = lock.keepsLink ? notices.readingOn(who) : notices.changed(who, links, out);
+    const isNewAdmin = lock.offeredMs === lock.wallMs;
+    const [title, about, ...details] = notices.changed(who, links, out);
+    const ended: NoticeText =
+      isNewAdmin && who === undefined
+        ? [notices.newAdmin(who)[0], about, title, ...details]
+        : [title, about, ...details];
+    const text = lock.keepsLink ? (isNewAdmin ? notices.newAdmin : notices.readingOn)(who) : ended;
     const notice = line(
       isErasure ? notices.erased(who, links) : text,
       this.#button(all.close, () => this.#markRead()),

@@ -38,7 +38,7 @@ import { strings as all } from './strings.ts';
 import { styles } from './ws-new-lock.styles.ts';
 import { showModal } from '../../ui/back.ts';
 import { isAdmin, type AdminQuestion } from './admins.ts';
-import { guestLinksWarning } from '../documents/guest-links.ts';
+import { guestLinksWarning } from '../documents/guest-links-warning.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import { errorText } from '../status/error-strings.ts';
 import { wholeListOf } from '../../ui/format.ts';

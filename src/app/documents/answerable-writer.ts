@@ -21,6 +21,7 @@ import { directoryOf, selfOf } from '../people/directory.ts';
 import type { ContentSession } from '../session/space-session.ts';
 import { addAll, pause } from './in-pieces.ts';
 import type { IncomingSlot, PollContent, SheetContent } from './incoming.ts';
+import { addComment } from '../../workspace/model/card-comments.ts';
 
 function describe({ root }: Document, description = ''): void {
   if (description !== '') root.set('description', truncate(description, descriptionLengthMax));
@@ -70,6 +71,9 @@ export async function writePoll(
       answerAs(target, entry, Object.fromEntries(given)),
     );
   }
+  await addAll(values, content.comments ?? [], (document, { name, wallMs, text }) => {
+    addComment('poll', { by: { name, colour: 1 }, wallMs, text })(document);
+  });
   if (content.closing === undefined) return;
   const winner = keys[content.closing.winner];
   const self = selfOf(session);

@@ -121,6 +121,7 @@ export function readDocument(values: Values): readonly ExportedDocument[] {
           count: countIn(answer.count),
           ...spanInJson(answer),
         })),
+        ...(Array.isArray(values.comments) && { comments: commentsIn(values) }),
         ...(typeof values.closedBy === 'string' && {
           closing: { winner: answers.findIndex(({ chosen }) => chosen === true) },
         }),

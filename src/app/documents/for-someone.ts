@@ -2,6 +2,8 @@
 import { html, type TemplateResult } from 'lit';
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import type { Document } from '../../crdt/document/document.ts';
+import type { BookingRequest } from '../../services/bookings/booking-sheet.ts';
+import { nameOf } from '../../ui/names.ts';
 import { cleanGuestName } from '../../services/guest-links/answer.ts';
 import { guestLimits } from '../../services/guest-links/limits.ts';
 import type { Answerable } from '../../guests/members/intake.ts';
@@ -25,23 +27,28 @@ export const nameIn = (form: FormData): string => cleanGuestName(form.get('name'
 export const checkName = (form: FormData): string | undefined =>
   nameIn(form) === '' ? strings.forSomeone.nameNeeded : undefined;
 
-/** A sentence for each member who has entered some of these people. */
+/** A sentence for each member who has entered some of these guests, or made some of these `requests` for a member. */
 export function enteredLines(
   document: Document,
   people: readonly DeviceId[],
   directory: Directory,
+  requests: readonly BookingRequest[] = [],
 ): string[] {
-  const entered = [...new Set(people)].filter(isGuestId).flatMap(id => {
+  const guests = [...new Set(people)].filter(isGuestId).flatMap(id => {
     const guest = readGuest(document, id);
-    return guest?.enteredBy === undefined || isWithdrawn(guest) ? [] : guest;
+    if (guest?.enteredBy === undefined || isWithdrawn(guest)) return [];
+    return { name: guest.name, by: directory.authorOf(writeOf(document, id), ['', 1, guest.enteredBy]) };
   });
-  const byMember = Map.groupBy(entered, ({ id, enteredBy = '' }) =>
-    directory.authorOf(writeOf(document, id), ['', 1, enteredBy]),
-  );
-  return [...byMember].map(([member, guests]) =>
+  const members = requests.flatMap(({ name, who, enteredBy }) => {
+    if (enteredBy === undefined) return [];
+    const { write } = document.map('wishes').map(name).register('member');
+    return { name: nameOf(who), by: directory.authorOf(write, ['', 1, enteredBy]) };
+  });
+  const distinct = new Map(members.map(one => [`${one.by} ${one.name}`, one]));
+  return [...Map.groupBy([...guests, ...distinct.values()], ({ by }) => by)].map(([by, entered]) =>
     strings.forSomeone.entered(
-      member,
-      guests.map(({ name }) => name),
+      by,
+      entered.map(({ name }) => name),
     ),
   );
 }

@@ -77,6 +77,7 @@ export interface PollContent {
   readonly voters?: readonly { readonly name: string; readonly replies: ReadonlyMap<number, GuestReply> }[];
   /** `winner`: the index of an answer, or -1. */
   readonly closing?: { readonly winner: number };
+  readonly comments?: readonly IncomingComment[];
 }
 
 export interface IncomingComment {

@@ -1,7 +1,7 @@
 /** Finds the news for one person: in other people's batches, in texts, and in the Raft group's decisions. */
 import { isId, type DeviceId, type DocumentId } from '../../base/ids.ts';
 import { truncate } from '../../base/shorten.ts';
-import { readBookings } from '../../services/bookings/booking-sheet.ts';
+import { memberOf, readBookings } from '../../services/bookings/booking-sheet.ts';
 import { isPromoted } from '../../services/bookings/waiting-list.ts';
 import { pathOf, type EditEntry } from '../../crdt/document/messages.ts';
 import type { Value } from '../../crdt/value.ts';
@@ -12,7 +12,13 @@ import { isPast } from '../../workspace/model/sheet.ts';
 import { shownText } from '../../workspace/text/shown-text.ts';
 import { readThreads } from '../comments/comments.ts';
 import { boardTree, cardReader, type Card } from '../../workspace/model/board.ts';
-import { cardCommentsMap, decodeCardComment, readComments } from '../../workspace/model/card-comments.ts';
+import {
+  cardCommentsMap,
+  decodeCardComment,
+  pollCommentsList,
+  readComments,
+  type Commented,
+} from '../../workspace/model/card-comments.ts';
 import type { CatalogueEntry } from '../../workspace/model/catalogue.ts';
 import { isLive, nodeOf } from '../../workspace/model/edits.ts';
 import { isNoteOf } from '../../workspace/model/note-ids.ts';
@@ -47,6 +53,8 @@ export interface NewsEntry {
     | 'date'
     | 'guests'
     | 'confirmed'
+    | 'booked-for'
+    | 'cancelled-for'
     | 'moved-up'
     | 'refused'
     | 'closed'
@@ -100,6 +108,7 @@ export class Finder {
     const result = readResult(document, this.#directory);
     return { ...result, byKey: new Map(result.answers.map(answer => [answer.key, answer])) };
   });
+  readonly #sheetOf = perDocument((document, documentId: DocumentId) => readBookings(document, documentId));
   readonly #threadsOf = perDocument(
     document => new Map(readThreads(document).map(thread => [thread.id, thread])),
   );
@@ -144,6 +153,8 @@ export class Finder {
           ? []
           : [{ ...found, id, type: 'closed', text: winner ? shownTitle(winner) : '' }];
       }
+      if (map === 'wishes' && (last === 'member' || last === 'cancelledFor'))
+        return this.#onBehalf(last === 'member' ? 'booked-for' : 'cancelled-for', found);
       if (map === pollTree && container.kind === treeKind.code) return this.#newDate(op as TreeOp, found);
       if (map === boardTree && container.kind === treeKind.code) return this.#cardChange(op as TreeOp, found);
       if (
@@ -158,12 +169,40 @@ export class Finder {
       if (op.type !== 'insert' || !('values' in op) || !Array.isArray(op.values)) return [];
       const values = op.values as readonly Value[];
       if (map === cardCommentsMap) return values.flatMap(value => this.#cardComment(value, found));
+      if (map === pollCommentsList) return values.flatMap(value => this.#pollComment(value, found));
       if (map !== 'comments' || last !== 'words') return [];
       const { comments = [] } = this.#threadsOf(this.#session.valuesOf(documentId).document).get(key) ?? {};
       const comment = comments.find(one => one.key === keyOf(op.id));
       const isInvolved = comments.some(({ author }) => this.isOwn(this.#session.replica.deviceOf(author)));
       return comment ? [{ ...found, id: comment.key, ...this.#commentEntry(comment.text, isInvolved) }] : [];
     });
+  }
+
+  /** Someone made or cancelled a request for this person (BOOK11). `found.key` is the request's id. */
+  #onBehalf(
+    type: 'booked-for' | 'cancelled-for',
+    found: Omit<NewsEntry, 'id' | 'type' | 'text'>,
+  ): NewsEntry[] {
+    const { documentId, key: requestId } = found;
+    const { document } = this.#session.valuesOf(documentId);
+    if (!this.isOwn(memberOf(document, requestId))) return [];
+    const { slots, requests } = this.#sheetOf(document, documentId);
+    const slot = slots.find(
+      ({ resource }) => resource === requests.find(({ name }) => name === requestId)?.resource,
+    );
+    return slot
+      ? [{ ...found, id: `${requestId} ${type}`, type, key: slot.key, text: shownTitle(slot) }]
+      : [];
+  }
+
+  #pollComment(value: Value, found: Omit<NewsEntry, 'id' | 'type' | 'text'>): NewsEntry[] {
+    const { by, wallMs, text } = decodeCardComment(value, this.#directory);
+    const comments = readComments(this.#session.valuesOf(found.documentId).document, 'poll', this.#directory);
+    // An import brings copies of old comments.
+    if (by.deviceId !== found.by || !comments.some(one => one.wallMs === wallMs)) return [];
+    const isInvolved = comments.some(one => one.wallMs < wallMs && this.isOwn(one.by.deviceId));
+    const id = cardCommentId(by.deviceId, wallMs);
+    return [{ ...found, id, key: pollCommentsList, ...this.#commentEntry(text, isInvolved) }];
   }
 
   /** Someone added a date to a poll that this person has answered. */
@@ -237,6 +276,11 @@ export class Finder {
     if (!isComment(entry)) return false;
     const { documentId, key } = located(this.#session, entry);
     const { document } = this.#session.valuesOf(documentId);
+    const hasIt = (subject: Commented): boolean =>
+      readComments(document, subject, this.#directory).some(
+        ({ by, wallMs }) => cardCommentId(by.deviceId, wallMs) === entry.id,
+      );
+    if (key === pollCommentsList) return !hasIt('poll');
     if (!document.root.has(boardTree))
       return ![...this.#threadsOf(document).values()].some(({ comments }) =>
         comments.some(one => one.key === entry.id),
@@ -245,8 +289,7 @@ export class Finder {
     if (id === undefined || !isLive(document.tree(boardTree), id)) return true;
     // A mention in the card's note has the id of a character instead.
     const isInNote = nodeOf(entry.id) !== undefined;
-    const comments = readComments(document, id, this.#directory);
-    return !isInNote && !comments.some(({ by, wallMs }) => cardCommentId(by.deviceId, wallMs) === entry.id);
+    return !isInNote && !hasIt(id);
   }
 
   #commentEntry(text: string, isInvolved: boolean): Pick<NewsEntry, 'type' | 'text'> {
@@ -325,6 +368,11 @@ export class Finder {
             inComment({ id: cardCommentId(by, wallMs), documentId, key: keyOf(card), by, wallMs, text }),
           ),
         ]);
+      if (kind === 'poll')
+        return readComments(document, 'poll', this.#directory).flatMap(
+          ({ by: { deviceId: by }, wallMs, text }) =>
+            inComment({ id: cardCommentId(by, wallMs), documentId, key: pollCommentsList, by, wallMs, text }),
+        );
       if (kind !== 'page') return [];
       const inThreads = readThreads(document)
         .filter(({ resolved }) => !resolved)
@@ -348,18 +396,24 @@ export class Finder {
     const answered = document
       .map('wishes')
       .keys()
-      .filter(name => devices.some(device => name.startsWith(device)) && !isKnown(name))
+      .filter(
+        name =>
+          !isKnown(name) &&
+          (devices.some(device => name.startsWith(device)) || this.isOwn(memberOf(document, name))),
+      )
       .filter(name =>
         ['confirmed', 'taken', 'refused', 'expired'].includes(group.decisionOf(name)?.type ?? ''),
       );
     if (answered.length === 0) return [];
     const { slots, deleted, requests } = readBookings(document, documentId);
-    return requests.flatMap(({ name, resource, wallMs = 0, isWithdrawn, parts }) => {
+    return requests.flatMap(({ name, resource, wallMs = 0, isWithdrawn, parts, enteredBy }) => {
       if (!answered.includes(name) || isWithdrawn) return [];
       const [isConfirmed, isFromList] = [
         group.decisionOf(name)?.type === 'confirmed',
         isPromoted(document, name),
       ];
+      // The member has been told of the request, and only a refusal changes that.
+      if (isConfirmed && enteredBy !== undefined) return [];
       // A lost attempt leaves the person on the waiting list, and half a joint booking is no outcome yet.
       const keepsTurn = isFromList && group.decisionOf(name)?.type === 'taken';
       if (isConfirmed ? parts.some(part => group.decisionOf(part)?.type !== 'confirmed') : keepsTurn)

@@ -20,6 +20,9 @@ import { selfOf } from '../people/directory.ts';
 import { twoDevices } from '../testing/two-devices.ts';
 import { guestSentence, messageFor } from './guest-bookings.ts';
 import { News } from './news.ts';
+import { datedTitle } from '../../base/time-span.ts';
+import { cancelFor } from '../../guests/members/on-behalf.ts';
+import { upcoming } from '../documents/bookings/content.ts';
 
 const [boardId, pageId, pollId, sheetId] = ['a', 'b', 'd', 'e'].map(digit => digit.repeat(32)) as [
   DocumentId,
@@ -247,4 +250,32 @@ test('a mention quotes its whole line, also what is typed after it was found', (
   expect(found()).toEqual([`mention ${start}`]);
   page.replace(page.text().length, page.text().length, ' brings bread.\nNext line');
   expect(found()).toEqual([`mention ${start} brings bread.`]);
+});
+
+test('[BOOK11] a member who is put on a shift finds it in What’s new and Coming up, until it is cancelled', () => {
+  const { ana, bo, found } = club();
+  ana.catalogue.transact(catalogue => addDocument(catalogue, sheetId, 'bookings', 'Shifts'));
+  const when = { startMs: 8e12, endMs: 8e12 + 3.6e6, zone: 'UTC', isAllDay: false, label: 'Gate' };
+  let requestId = '';
+  ana.valuesOf(sheetId).transact(document => {
+    addSlotNode(document, { title: datedTitle(when), kind: 'slot', places: 1, when });
+    const slot = readBookings(document, sheetId).slots[0]!;
+    const [deviceId, member, random] = [ana.deviceId, bo.deviceId, new Uint8Array(8)];
+    requestId = addRequest(document, { deviceId, member, who: 'Bo', colour: 1, slot, place: 1, random });
+  });
+  expect(found()).toContainEqual(expect.stringMatching(/^booked-for Gate/));
+  expect([upcoming(ana, sheetId).length, upcoming(bo, sheetId).length]).toEqual([0, 1]);
+  ana.valuesOf(sheetId).transact(document => cancelFor(document, requestId));
+  expect(found()).toContainEqual(expect.stringMatching(/^cancelled-for Gate/));
+  expect(upcoming(bo, sheetId)).toEqual([]);
+});
+
+test('a poll’s comment is news, and a reply for whoever has commented before', () => {
+  const { ana, bo, found } = club();
+  bo.catalogue.transact(catalogue => addDocument(catalogue, pollId, 'poll', 'When?'));
+  ana.valuesOf(pollId).transact(addComment('poll', { by: selfOf(ana), wallMs: 1, text: 'Evenings?' }));
+  expect(found()).toEqual(['comment Evenings?']);
+  bo.valuesOf(pollId).transact(addComment('poll', { by: selfOf(bo), wallMs: 2, text: 'Yes' }));
+  ana.valuesOf(pollId).transact(addComment('poll', { by: selfOf(ana), wallMs: 3, text: 'Good' }));
+  expect(found()).toContain('reply Good');
 });

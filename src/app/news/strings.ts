@@ -56,6 +56,8 @@ export const strings = {
       changed: t('news.sentence.changed', '{name} changed your card', { name }),
       notice: name,
       confirmed: t('news.sentence.confirmed', 'Your booking is confirmed'),
+      'booked-for': t('news.sentence.bookedFor', '{name} signed you up', { name }),
+      'cancelled-for': t('news.sentence.cancelledFor', '{name} cancelled your booking', { name }),
       'moved-up': t(
         'news.sentence.movedUp',
         'You moved up from the waiting list, and your booking is confirmed',

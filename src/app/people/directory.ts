@@ -3,7 +3,8 @@ import type { ReactiveControllerHost } from 'lit';
 import type { DeviceId } from '../../base/ids.ts';
 import { Following } from '../../ui/following.ts';
 import { Naming } from '../session/naming.ts';
-import type { PeopleSession } from '../session/space-session.ts';
+import { isAlwaysOn } from '../session/devices.ts';
+import type { PeopleSession, SpaceSession } from '../session/space-session.ts';
 import { isDrawnName } from './first-profile.ts';
 import { type PersonRef, type Listing, Directory } from '../../workspace/model/people.ts';
 
@@ -28,6 +29,19 @@ export function directoryOf(session: PeopleSession): Directory {
       listings.set(device, { devices, name: profile?.name, label, colour: profile?.colour });
   }
   return new Directory(listings, write => new Naming(session).authorOf(write));
+}
+
+/** The people who can edit, once each. Always-on copies, removed devices and visitors are none. */
+export function membersOf(
+  session: PeopleSession & Pick<SpaceSession, 'visitors'>,
+  directory: Directory,
+): PersonRef[] {
+  const status = session.status();
+  const writers = new Set(status.devices.map(({ deviceId }) => deviceId)).add(session.deviceId);
+  for (const device of session.lockState()?.removed ?? []) writers.delete(device);
+  for (const device of session.visitors?.among(status) ?? []) writers.delete(device);
+  const isPerson = (device: DeviceId): boolean => writers.has(device) && !isAlwaysOn(session, device);
+  return directory.everyone().filter(({ deviceId }) => directory.devicesOf(deviceId).some(isPerson));
 }
 
 export const selfOf = (session: PeopleSession): PersonRef => ({

@@ -125,7 +125,7 @@ export class LocalRaftGroup implements RaftGroupSession {
   recoverable(): RecoveryRefusal | undefined {
     return this.#joined === undefined ? { reason: 'under-way' } : this.#joined.takeover.recoverable();
   }
-  async takeOver(): Promise<RecoveryRefusal | undefined> {
-    return (await this.#join()).takeover.takeOver();
+  async takeOver(lost?: readonly DeviceId[]): Promise<RecoveryRefusal | undefined> {
+    return (await this.#join()).takeover.takeOver(lost);
   }
 }

@@ -27,7 +27,7 @@ import type { Task, TaskContext } from './tasks.ts';
 import { strings as all } from './strings.ts';
 import { firstPageIdOf } from '../../base/ids.ts';
 import { liveLinks } from '../../services/guest-links/links.ts';
-import { guestLinksWarning } from '../documents/guest-links.ts';
+import { guestLinksWarning } from '../documents/guest-links-warning.ts';
 import { deviceLabel } from '../people/device-name.ts';
 import { failureText } from './task-failure.ts';
 import { strings } from './lost-strings.ts';

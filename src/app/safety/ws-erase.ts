@@ -7,7 +7,7 @@ import { base } from '../../ui/base.styles.ts';
 import { shownInline } from '../../workspace/text/shown-text.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { styles } from '../settings/ws-storage.styles.ts';
-import { guestLinksWarning } from '../documents/guest-links.ts';
+import { guestLinksWarning } from '../documents/guest-links-warning.ts';
 import { setDeleted, unlinkedFiles } from './unlinked-files.ts';
 import { strings } from './erase-strings.ts';
 import { errorText } from '../status/error-strings.ts';

@@ -71,7 +71,7 @@ export interface RaftGroupSession extends Decisions {
   recoverable(): RecoveryRefusal | undefined;
   /**
    * An admin declares that most voters are gone for good, or that there never was a Raft group: from now on
-   * this device decides.
+   * this device decides. `lost`: as in `Takeover.takeOver`.
    */
-  takeOver(): Promise<RecoveryRefusal | undefined>;
+  takeOver(lost?: readonly DeviceId[]): Promise<RecoveryRefusal | undefined>;
 }

@@ -168,6 +168,10 @@ export const storageStrings = {
     'settings.storage.needsLink',
     'Nobody can open it without the link of this space or a recovery code, not even you. Keep the link with it, in a place that only you can read.',
   ),
+  onlyLink: t(
+    'settings.storage.onlyLink',
+    'That file has only the link. Choose the backup too: its name ends in “.peerloom”.',
+  ),
   saveLink: t('settings.storage.saveLink', 'Save the link, too'),
   linkName: (name: string, day: string): string =>
     t('settings.storage.linkName', '{name} {day} link', { name, day }),

@@ -117,6 +117,7 @@ export class WsStorage extends LitElement {
     const note = files.find(({ name }) => name.endsWith('.txt'));
     const file = files.find(one => one !== note);
     const { session } = this;
+    if (file === undefined && note !== undefined) this.message = storageStrings.onlyLink;
     if (file === undefined || session === undefined) return;
     this.needsLink = false;
     this.foreign = undefined;

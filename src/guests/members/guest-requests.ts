@@ -1,7 +1,7 @@
 /** Guests' requests as an organiser reads them: their replies, which came late, and what each has done. */
 import { isGuestId, type DeviceId } from '../../base/ids.ts';
 import { noReply, type SheetReply } from '../../base/sheet-reply.ts';
-import { deviceOf, type SheetSlot } from '../../services/bookings/booking-sheet.ts';
+import { memberOf, deviceOf, type SheetSlot } from '../../services/bookings/booking-sheet.ts';
 import { markWithdrawn } from '../../services/bookings/sheet-edits.ts';
 import { memberReplyOf, type SignUpClosing } from '../../services/bookings/sign-up.ts';
 import {
@@ -108,6 +108,7 @@ export const replyOf = (document: Document, requestId: string): string =>
  */
 export function isLate(document: Document, closing: SignUpClosing | undefined, requestId: string): boolean {
   if (closing === undefined || closing.hadSeen(requestId) || isPromoted(document, requestId)) return false;
+  if (memberOf(document, requestId) !== undefined) return false;
   const guest = guestOf(document, requestId);
   const request = guest?.requests.find(one => requestIdOf(guest, one) === requestId);
   // Only pages that respect a closing name a request's view, whose number is the time of its publication.

@@ -9,7 +9,7 @@ import type { GuestPerson } from '../person.ts';
 import { choices, showDialog } from './dialog.ts';
 import { strings } from './strings.ts';
 
-/** A browser forgets names when a link ends. */
+/** A browser that has only a personal link may not know the name. */
 export const nameOf = ({ people }: GuestClient, person: GuestPerson): string =>
   person.answer.name || strings().person(people.indexOf(person) + 1);
 

@@ -152,7 +152,7 @@ export class GuestScreen {
     if (name !== undefined && name !== person.answer.name)
       await this.#send(() => this.#client.rename(name, person));
   }
-  /** Under that person's own name, whatever is in the field. A browser forgets names when a link ends. */
+  /** Under that person's own name, whatever is in the field. A browser with only a personal link may not know it. */
   async #withdraw(person: GuestPerson, act: (name: string) => Promise<boolean>): Promise<void> {
     const name = person.answer.name || (await askName(strings().nameNeeded));
     if (name !== undefined) await this.#send(() => act(name));

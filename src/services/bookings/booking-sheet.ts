@@ -61,7 +61,10 @@ export interface BookingRequest {
    * The request's id, by which the Raft group knows it: the device's id, a full stop, and sixteen hex digits.
    */
   readonly name: string;
+  /** A device of the person whom it is for. */
   readonly deviceId: DeviceId;
+  /** Its author, if that device has made it for another member (BOOK11). */
+  readonly enteredBy?: DeviceId | undefined;
   readonly resource: string;
   /** 0: any. */
   readonly place: number;
@@ -314,9 +317,11 @@ function readRequest(document: Document, documentId: DocumentId, name: string): 
   const [who, colour] = profileOf(entry.get('who'));
   const seen = entry.get('seen');
   const together = entry.get('together');
+  const member = memberOf(document, name);
   const request = {
     name,
-    deviceId,
+    deviceId: member ?? deviceId,
+    ...(member !== undefined && { enteredBy: deviceId }),
     resource: resourceIn(document, documentId, key),
     place,
     who,
@@ -335,6 +340,12 @@ function readRequest(document: Document, documentId: DocumentId, name: string): 
   // Only a device's own requests, or anybody could cancel a booking by joining it.
   const isJoint = typeof together === 'string' && deviceOf(together) === deviceId;
   return { request, together: isJoint ? together : undefined };
+}
+
+/** The member for whom another has made this request (BOOK11). */
+export function memberOf(document: Document, name: string): DeviceId | undefined {
+  const member = document.map('wishes').map(name).get('member');
+  return typeof member === 'string' && isId(member) ? (member as DeviceId) : undefined;
 }
 
 /** Those for one slot or, without one, all. */

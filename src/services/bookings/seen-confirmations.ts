@@ -34,7 +34,8 @@ export class SeenConfirmations {
       this.#noted.delete(request.name);
       if (request.isWithdrawn || request.isPutAway) continue;
       if (request.seenPlace !== undefined) this.#noted.set(request.name, request);
-      else if (request.deviceId === this.#deviceId) this.#unnoted.add(request.name);
+      else if ([request.deviceId, request.enteredBy].includes(this.#deviceId))
+        this.#unnoted.add(request.name);
     }
   }
 

@@ -41,6 +41,8 @@ export function addRequest(
   document: Document,
   request: {
     readonly deviceId: DeviceId;
+    /** Another member, whom it is for and whom `who` and `colour` describe. */
+    readonly member?: DeviceId;
     readonly who: string;
     readonly colour: number;
     readonly slot: SheetSlot;
@@ -57,6 +59,7 @@ export function addRequest(
   const entry = document.map('wishes').map(name);
   pointRequest(document, name, request.slot, request.place);
   entry.set('who', [request.who, request.colour]);
+  if (request.member !== undefined) entry.set('member', request.member);
   if (request.wallMs !== undefined) entry.set('at', request.wallMs);
   if (request.turn !== undefined) entry.set('turn', request.turn);
   if (request.waitsForTickets === true && request.slot.kind === 'tickets') entry.set('waits', true);

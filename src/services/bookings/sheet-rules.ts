@@ -95,6 +95,7 @@ export function judge(open: readonly OpenRequest[], facts: SheetFacts): Map<stri
   };
   const byLimit = (request: BookingRequest): Verdict | undefined => {
     const count = countOf(request);
+    if (request.enteredBy !== undefined) return undefined;
     if (count === undefined || count.booked + count.asked < facts.limit) return undefined;
     // One of their earlier requests may yet be taken, and leave room for this one.
     return count.booked >= facts.limit ? 'limit' : 'wait';

@@ -275,8 +275,8 @@ export class SheetSubmitter {
     const hasSeats = this.#shownSlotOf(request)?.kind === 'seats';
     return this.#canBeBooked(client, hasSeats ? { ...request, place: 0 } : request);
   }
-  #isLeftToAuthor({ name, deviceId, isWanted, isWithdrawn }: BookingRequest): boolean {
-    if (deviceId === this.#asker.deviceId || isGuestId(deviceId)) return false;
+  #isLeftToAuthor({ name, deviceId, enteredBy, isWanted, isWithdrawn }: BookingRequest): boolean {
+    if ([deviceId, enteredBy].includes(this.#asker.deviceId) || isGuestId(deviceId)) return false;
     return this.#isWithin([name, isWanted, isWithdrawn].join(), leftToAuthorMs);
   }
   /** True until `ms` after the first call with this key. */

@@ -4,6 +4,7 @@
  * a third mailbox, where it stays in the host's order for all guests to see.
  */
 import { toHex, utf8 } from '../../base/bytes.ts';
+import { isBinding } from '../mailbox/admission.ts';
 import { isRequest, requestKeyOf, type GuestRequest } from './answer.ts';
 import { derive, encrypt, decrypt, keyBytes, queueTokenOf, type LinkKeys, type Tools } from './keys.ts';
 import { fetchParts, HostFailure, idOf, signPut, store, type Host } from './parts.ts';
@@ -58,6 +59,8 @@ export class RequestQueue {
 
   /** Binds the mailbox to a key that nobody keeps. A guest who bound it could delete others' entries (MAIL30). */
   async protect(): Promise<void> {
+    // The host refuses a second binding, and a browser logs each refusal as an error.
+    this.#isProtected ||= (await fetchParts(this.#host, this.#token, () => false)).some(isBinding);
     if (this.#isProtected) return;
     const { curves, randomBytes } = this.#tools;
     const terms = { isLock: false, replaces: [] };

@@ -3,6 +3,7 @@
  * for that, by a button or by removing the deciders from the space (AGREE32 and AGREE34 in
  * src/replica/raft-group/SPEC.md).
  */
+import type { DeviceId } from '../../base/ids.ts';
 import type { RecoveryRefusal } from '../../replica/raft-group/view.ts';
 import type { RestoreMark } from '../runtime/platform.ts';
 import type { Service } from '../runtime/service.ts';
@@ -84,11 +85,11 @@ export class Takeover implements Service {
     if (group === undefined) return { reason: 'under-way' };
     return this.#startsFromRecord ? group.restorable() : group.recoverable();
   }
-  /** A restored device first makes itself an admin. */
-  async takeOver(): Promise<RecoveryRefusal | undefined> {
+  /** A restored device first makes itself an admin, by an access list that omits `lost`. */
+  async takeOver(lost: readonly DeviceId[] = []): Promise<RecoveryRefusal | undefined> {
     await this.#runtime.locks.load();
     if (this.isRestored) await rereadRestoredStore(this.#runtime);
-    if (this.#refusal?.reason === 'not-admin' && this.isRestored) await signOffer(this.#runtime);
+    if (this.#refusal?.reason === 'not-admin' && this.isRestored) await signOffer(this.#runtime, lost);
     return this.recover();
   }
   /** For an admin. */

@@ -10,7 +10,7 @@ import type { Value } from '../../crdt/value.ts';
 import { documentEngine } from '../../replica/documents/document-engine.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { documentSection, textSection, type Batch } from '../../sync/batch.ts';
-import { cardCommentsMap } from '../model/card-comments.ts';
+import { cardCommentsMap, pollCommentsList } from '../model/card-comments.ts';
 import { isDerivedNodeKey, meaningOf, sectionsOf } from './personal-edits.ts';
 import type { SpaceLayout, Subject } from './space-layout.ts';
 
@@ -62,7 +62,7 @@ function detailsOf({ container, ops }: EditEntry, meaning: ReturnType<typeof mea
   if (container.kind === treeKind.code) return (ops as readonly TreeOp[]).flatMap(detailOfNode);
   if (top === 'tags' || top === 'people') return [{ type: top, key }];
   if (top === cardCommentsMap) return [{ type: 'comment', key }];
-  if (top === 'comments') return [{ type: 'discussed' }];
+  if (top === 'comments' || top === pollCommentsList) return [{ type: 'discussed' }];
   if (top === 'ballots' || top === 'replies' || meaning === 'entered') return [{ type: 'answered' }];
   if (meaning === 'tally') return [{ type: 'counted', key }];
   if (meaning === 'booking') return [{ type: 'booked' }];

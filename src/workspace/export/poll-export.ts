@@ -3,10 +3,15 @@ import { literal, literalLines } from './literal.ts';
 import { markdownTable, type Table } from './tables.ts';
 import { answerFacts, replies, replyNames, type PollResult } from '../model/date-poll.ts';
 import { answerFields, columnsOf } from '../model/fields.ts';
+import type { CardComment } from '../model/card-comments.ts';
 import type { Answer } from '../model/poll.ts';
 
 const hasReplies = ({ by, answers }: PollResult): boolean =>
   by === 'votes' && answers.some(({ when }) => when !== undefined);
+
+/** What follows the poll's Markdown. */
+export const commentsAsMarkdown = (comments: readonly CardComment[]): string =>
+  comments.map(({ by, text }) => `\n${literalLines(`${by.name}: ${text}`).join('\n')}\n`).join('');
 
 /** Paper is in the app's language. Exports use `stored`. */
 interface Wording {

@@ -52,6 +52,7 @@ import {
   type SlotValues,
 } from '../../services/bookings/slot-values.ts';
 import { lackedForDecision } from '../../space/waits.ts';
+import type { DeviceId } from '../../base/ids.ts';
 
 /** The options of a new slot. */
 export interface SlotOptions {
@@ -271,11 +272,13 @@ export class SheetHandle extends DocumentHandle<SheetSnapshot> {
       throw new WorkspaceError('limit', `the limit of "${this.title}" is ${String(limit)} for each person`);
   }
 
-  /** Withdraws a request or booking that this device's owner made, and all that was booked together with it. */
+  /** Withdraws a request or booking that is for this device's owner or that they made, and all that was booked together with it. */
   cancel(id: string): void {
     const { replica, space } = this.context;
     const request = this.#updateIndex().requests.get(id);
-    if (request === undefined || !this.context.directory().isSame(request.deviceId, replica.deviceId))
+    const isOwn = (device: DeviceId | undefined): boolean =>
+      device !== undefined && this.context.directory().isSame(device, replica.deviceId);
+    if (request === undefined || !(isOwn(request.deviceId) || isOwn(request.enteredBy)))
       throw new WorkspaceError('not-found', `this device has no booking with the id "${id}"`);
     // Also on a deleted sheet, whose places stay booked.
     space.edits.run(() =>

@@ -1,4 +1,4 @@
-/** The comments of a card: a list under the card's key, so concurrent comments are all kept. */
+/** The comments of a card or a poll. They are a list, so concurrent comments are all kept. */
 import type { StoredKey } from '../../base/stored-keys.ts';
 import { truncate } from '../../base/shorten.ts';
 import type { OpId } from '../../crdt/context.ts';
@@ -11,6 +11,7 @@ import type { Edit } from './edits.ts';
 /** In UTF-16 units. */
 export const cardCommentLengthMax = 4000;
 export const cardCommentsMap = 'card-comments' satisfies StoredKey<'board'>;
+export const pollCommentsList = 'poll-comments' satisfies StoredKey<'poll'>;
 
 export interface CardComment {
   readonly by: StoredPerson;
@@ -19,7 +20,11 @@ export interface CardComment {
   readonly text: string;
 }
 
-const listOf = (document: Document, card: OpId) => document.map(cardCommentsMap).list(keyOf(card));
+/** A card, or the poll that is the document. */
+export type Commented = OpId | 'poll';
+
+const listOf = (document: Document, subject: Commented) =>
+  subject === 'poll' ? document.list(pollCommentsList) : document.map(cardCommentsMap).list(keyOf(subject));
 
 export function decodeCardComment(value: Value, directory: Directory): CardComment {
   const [by, wallMs, text] = Array.isArray(value) ? (value as readonly Value[]) : [];
@@ -32,42 +37,42 @@ export function decodeCardComment(value: Value, directory: Directory): CardComme
 
 export function readComments(
   document: Document,
-  card: OpId,
+  subject: Commented,
   directory: Directory,
 ): (CardComment & { readonly id: OpId })[] {
-  if (!document.map(cardCommentsMap).has(keyOf(card))) return [];
-  const list = listOf(document, card);
+  if (subject !== 'poll' && !document.map(cardCommentsMap).has(keyOf(subject))) return [];
+  const list = listOf(document, subject);
   return list.toArray().map((value, at) => ({ ...decodeCardComment(value, directory), id: list.idAt(at) }));
 }
 
 /** `index`: by default the end. */
 export const addComment =
-  (card: OpId, comment: CardComment, index = Infinity): Edit =>
+  (subject: Commented, comment: CardComment, index = Infinity): Edit =>
   document => {
-    const list = listOf(document, card);
+    const list = listOf(document, subject);
     const at = Math.min(index, list.length);
     list.insert(at, [encodePerson(comment.by), comment.wallMs, truncate(comment.text, cardCommentLengthMax)]);
-    return deleteComment(card, list.idAt(at), comment);
+    return deleteComment(subject, list.idAt(at), comment);
   };
 
 /** Replaces a comment in its place. */
 export const editComment =
-  (card: OpId, id: OpId, comment: CardComment, text: string): Edit =>
+  (subject: Commented, id: OpId, comment: CardComment, text: string): Edit =>
   document => {
-    const list = listOf(document, card);
+    const list = listOf(document, subject);
     const at = list.indexOf(id);
     if (at === undefined || text === comment.text) return undefined;
     const edited = { ...comment, text };
     list.delete(at);
-    addComment(card, edited, at)(document);
-    return editComment(card, list.idAt(at), edited, comment.text);
+    addComment(subject, edited, at)(document);
+    return editComment(subject, list.idAt(at), edited, comment.text);
   };
 
 export const deleteComment =
-  (card: OpId, id: OpId, comment: CardComment): Edit =>
+  (subject: Commented, id: OpId, comment: CardComment): Edit =>
   document => {
-    const at = listOf(document, card).indexOf(id);
+    const at = listOf(document, subject).indexOf(id);
     if (at === undefined) return undefined;
-    listOf(document, card).delete(at);
-    return addComment(card, comment, at);
+    listOf(document, subject).delete(at);
+    return addComment(subject, comment, at);
   };

@@ -268,14 +268,22 @@ export interface PollResult extends Poll {
   readonly winner?: Answer | undefined;
 }
 
+const storedWinnerOf = (document: Document): string =>
+  textValue(document.root.get('winner') ?? countedOf(document), 100);
+
+export const isWinnerDeleted = (document: Document, { closedBy, winner }: PollResult): boolean =>
+  closedBy !== undefined && winner === undefined && storedWinnerOf(document) !== '';
+
 export function readResult(document: Document, directory: Directory): Required<PollResult> {
   const [poll, people] = [readPoll(document, directory), readRespondents(document, directory)];
   const closedBy = readClosing(document, [], directory)?.by;
   const description = descriptionOf(document);
   if (closedBy === undefined) return { ...poll, description, people, closedBy, winner: undefined };
-  const stored = textValue(document.root.get('winner') ?? countedOf(document), 100);
+  const stored = storedWinnerOf(document);
   const chosen = duplicateKeys(document).get(stored) ?? stored;
-  const best = isCounting(document) ? [] : leadersOf({ ...poll, people }, closedAtMsOf(document));
+  // A deleted winner is not replaced unasked.
+  const best =
+    isCounting(document) || stored !== '' ? [] : leadersOf({ ...poll, people }, closedAtMsOf(document));
   return {
     ...poll,
     description,

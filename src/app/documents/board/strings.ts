@@ -83,13 +83,6 @@ export const strings = {
         : t('board.opened.assign', 'Assign to {name}', { name: nameOf(name) }),
     delete: t('board.opened.delete', 'Delete card'),
     moved: t('board.opened.moved', 'Someone moved this card to another board.'),
-    comments: t('board.opened.comments', 'Comments'),
-    comment: t('board.opened.comment', 'Comment'),
-    commentLike: t('board.opened.commentLike', 'Write a comment; @name tells someone'),
-    send: t('board.opened.send', 'Send'),
-    remove: t('board.opened.remove', 'Remove'),
-    removeComment: (start: string): string =>
-      t('board.opened.removeComment', 'Remove comment: {start}', { start }),
     archive: t('board.opened.archive', 'Archive'),
     unarchive: t('board.opened.unarchive', 'Put back on the board'),
     move: t('board.opened.move', 'Move to…'),

@@ -30,8 +30,7 @@ export const styles = css`
   .row > span {
     color: var(--ink-3);
   }
-  .row > :is(select, textarea, .note),
-  .comments textarea {
+  .row > :is(select, textarea, .note) {
     width: 100%;
     min-height: 36px;
     padding: 6px 10px;
@@ -125,43 +124,6 @@ export const styles = css`
   ws-field {
     margin-top: 12px;
   }
-  .comments {
-    margin-top: 16px;
-    padding-top: 12px;
-    border-top: 1px solid var(--line-soft);
-    font-size: 14px;
-    line-height: 20px;
-    overflow-wrap: anywhere;
-  }
-  .comments li {
-    margin-bottom: 10px;
-  }
-  .comments form,
-  .by {
-    display: flex;
-    align-items: center;
-    gap: 8px;
-  }
-  .by {
-    color: var(--ink-3);
-    font-size: 13px;
-  }
-  .by strong {
-    color: var(--ink-2);
-  }
-  .by button {
-    min-height: 24px;
-    margin-inline-start: auto;
-  }
-  .by button:not([hidden]) + button {
-    margin-inline-start: 8px;
-  }
-  .comments a {
-    color: var(--thread);
-  }
-  .comments .editing {
-    flex-wrap: wrap;
-  }
   .foot {
     display: flex;
     flex-wrap: wrap;
@@ -176,8 +138,6 @@ export const styles = css`
   }
   @media (pointer: coarse), (max-width: 699px) {
     .row > :is(select, textarea, .note),
-    .comments textarea,
-    .by button,
     .face {
       min-height: 44px;
     }

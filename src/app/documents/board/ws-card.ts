@@ -32,7 +32,7 @@ import {
   valueIn,
   type Card,
 } from '../../../workspace/model/board.ts';
-import { askToMove, commentsOf, otherBoards } from './card-extras.ts';
+import { askToMove, otherBoards } from './card-extras.ts';
 import { strings as all } from './strings.ts';
 import { styles } from './ws-card.styles.ts';
 import { showModal } from '../../../ui/back.ts';
@@ -51,12 +51,14 @@ import { contextOf } from './items.ts';
 import { asStored, peopleToChoose } from './people-to-choose.ts';
 import { enterValue, tableFieldOf, type EnteredValue } from './table-field.ts';
 import './ws-field.ts';
+import { commentsOf } from '../comment-list.ts';
+import { commentStyles } from '../comment-list.styles.ts';
 
 const strings = all.opened;
 
 @customElement('ws-card')
 export class WsCard extends LitElement {
-  static override styles = [base, dialogStyles, styles];
+  static override styles = [base, dialogStyles, commentStyles, styles];
 
   @property({ attribute: false }) editing!: Editing;
   /** Changes whenever the board does. */

@@ -1,10 +1,25 @@
 /**
- * The dialog *Book for someone…*: books or joins a waiting list for a person who has phoned. Also cancels any
- * guest's request.
+ * The dialog *Book for someone…*: books for another member, or books or joins a waiting list for a person who
+ * has phoned. Also cancels such a request, and any guest's.
  */
-import { html, nothing } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { isGuestId } from '../../../base/ids.ts';
-import { deviceOf, type BookingRequest } from '../../../services/bookings/booking-sheet.ts';
+import type { SheetReply } from '../../../base/sheet-reply.ts';
+import type { Document } from '../../../crdt/document/document.ts';
+import {
+  deviceOf,
+  memberOf,
+  readBookings,
+  turnAfter,
+  type BookingRequest,
+  type SheetSlot,
+} from '../../../services/bookings/booking-sheet.ts';
+import { addRequest } from '../../../services/bookings/sheet-edits.ts';
+import { setMemberReply } from '../../../services/bookings/sign-up.ts';
+import { recordAgreed } from '../../../workspace/model/agreed.ts';
+import type { Directory, PersonRef } from '../../../workspace/model/people.ts';
+import { nameOf } from '../../../ui/names.ts';
+import { directoryOf, membersOf } from '../../people/directory.ts';
 import { singleAttemptOf } from '../../../services/bookings/waiting-list.ts';
 import { bookFor, cancelFor } from '../../../guests/members/on-behalf.ts';
 import { plainName } from '../../../services/guest-links/records.ts';
@@ -22,6 +37,57 @@ import { isFull, type WaitingState } from './waiting.ts';
 import { replyField, replyIn } from './sign-up.ts';
 import { strings } from './organiser-strings.ts';
 
+/** BOOK11. */
+function bookingFor(
+  editing: Editing,
+  member: PersonRef,
+  slot: SheetSlot,
+  place: number,
+  reply: SheetReply,
+): Edit {
+  const { documentId, session } = editing;
+  const booking: Edit = document => {
+    const wallMs = Date.now();
+    const requestId = addRequest(document, {
+      deviceId: session.deviceId,
+      member: member.deviceId,
+      who: member.name,
+      colour: member.colour,
+      slot,
+      place,
+      wallMs,
+      turn: turnAfter(readBookings(document, documentId).requests, session.group, wallMs),
+      waitsForTickets: true,
+      random: crypto.getRandomValues(new Uint8Array(8)),
+    });
+    recordAgreed(document, slot.id, requestId, editing.title(slot.id).read());
+    recordAgreed(document, undefined, requestId, editing.title().read());
+    setMemberReply(document, requestId, reply);
+    return later => {
+      cancelFor(later, requestId);
+      return booking;
+    };
+  };
+  return booking;
+}
+
+/** Choosing a member puts the field for a name away. */
+function memberField(members: readonly PersonRef[], directory: Directory): TemplateResult | typeof nothing {
+  if (members.length === 0) return nothing;
+  const chosen = ({ currentTarget }: Event): void => {
+    const { form, value } = currentTarget as HTMLSelectElement;
+    const name = form?.elements.namedItem('name') as HTMLInputElement;
+    name.disabled = value !== '';
+    name.closest('label')?.toggleAttribute('hidden', name.disabled);
+  };
+  return html`<label class="whole"
+    >${strings.forSomeone.member}<select name="member" @change=${chosen}>
+      <option value="">${strings.forSomeone.noMember}</option>
+      ${members.map(one => html`<option value=${one.deviceId}>${nameOf(directory.resolve(one).name)}</option>`)}
+    </select></label
+  >`;
+}
+
 async function bookForSomeone(
   host: HTMLElement,
   editing: Editing,
@@ -36,16 +102,28 @@ async function bookForSomeone(
       ${seats.map(seat => html`<option>${seat}</option>`)}
     </select></label
   >`;
+  const { session } = editing;
+  const directory = directoryOf(session);
+  const members = (waits ? [] : membersOf(session, directory))
+    .filter(({ deviceId }) => !directory.isSame(deviceId, session.deviceId))
+    .sort((a, b) => a.name.localeCompare(b.name));
+  const memberIn = (filled: FormData) => members.find(({ deviceId }) => deviceId === filled.get('member'));
   const form = await askFor(
     {
       ...strings.forSomeone.question,
       ...(waits && strings.forSomeone.waiting.question),
       text: shownTitle(slot),
     },
-    html`${theirNameField()}${slot.kind === 'seats' && !waits ? seatField : nothing}${replyField(editing)}`,
-    checkName,
+    html`${memberField(members, directory)}${theirNameField()}${slot.kind === 'seats' && !waits ? seatField : nothing}${replyField(editing)}`,
+    filled => (memberIn(filled) ? undefined : checkName(filled)),
   );
   if (form === undefined) return;
+  const member = memberIn(form);
+  if (member !== undefined) {
+    const place = slot.kind === 'slot' ? 1 : Number(form.get('seat'));
+    editing.apply(bookingFor(editing, member, slot, place, replyIn(form)));
+    return;
+  }
   const booking: Edit = document => {
     const target = targetOf(editing, 'bookings', document);
     const requestId = bookFor(
@@ -90,9 +168,11 @@ export function bookForItems(
 
 type GuestRequest = Pick<BookingRequest, 'name' | 'deviceId' | 'who' | 'place'>;
 
-export const isGuestRequest = (requestId: string): boolean => isGuestId(deviceOf(requestId) ?? '');
+/** A guest's request, or one that a member has made for another. Cancelling it needs no signed release. */
+export const isOnBehalf = (document: Document, requestId: string): boolean =>
+  isGuestId(deviceOf(requestId) ?? '') || memberOf(document, requestId) !== undefined;
 
-/** *Cancel for them…*, for an organiser and for whoever may release a booking. With several guests, it asks for whom. */
+/** *Cancel for them…*, for an organiser, for whoever entered a member, and for whoever may release a booking. */
 export function cancelForItems(
   { session, values }: Editing,
   { slot, owners }: SlotState,
@@ -100,11 +180,19 @@ export function cancelForItems(
   requests: SheetRequests,
   isOrganising: boolean,
 ): MenuItem[] {
-  const mayCancel = ({ name }: BookingRequest): boolean =>
-    isOrganising || owners.some(owner => owner.name === name && owner.isReleasable);
+  const mayCancel = ({ name, enteredBy }: BookingRequest): boolean =>
+    isOrganising ||
+    session.group.ours.some(device => device === enteredBy) ||
+    owners.some(owner => owner.name === name && owner.isReleasable);
   const asked = requests
     .for(slot)
-    .filter(request => isGuestId(request.deviceId) && isOpen(request, session.group) && mayCancel(request));
+    .filter(
+      request =>
+        isOnBehalf(values.document, request.name) &&
+        !requests.isMine(request.name) &&
+        isOpen(request, session.group) &&
+        mayCancel(request),
+    );
   const waiting = (isOrganising ? waiters : []).flatMap(waiter => {
     const name = singleAttemptOf(waiter.name);
     return name === undefined ? [] : { ...waiter, name, place: 0 };

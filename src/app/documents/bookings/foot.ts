@@ -12,7 +12,7 @@ import { strings as confirmerWords } from '../../people/confirmer-strings.ts';
 import { needsLink } from '../../session/devices.ts';
 import { wasRecovered } from '../../session/restored.ts';
 import { settingsHref } from '../../session/route.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { PeopleSession, SpaceSession } from '../../session/space-session.ts';
 import type { Editing } from '../editing.ts';
 import { setLimit } from '../../../workspace/model/allowance.ts';
 import { calendarItems } from './calendar.ts';
@@ -48,6 +48,9 @@ export function lastKnownVoters(session: SpaceSession): readonly DeviceId[] {
   return voters.every(isUnnamedFounder) ? [] : voters;
 }
 
+/** This device was removed, so no request of its own reaches anybody. */
+export const isLeftOut = (session: PeopleSession): boolean => session.lockState()?.leftOut !== undefined;
+
 /** `isUrgent`: it changes what a click does, so it stands above the sheet. */
 export function decidingOf(session: SpaceSession): DecidingStrings & { readonly isUrgent: boolean } {
   const { group } = session;
@@ -59,6 +62,7 @@ export function decidingOf(session: SpaceSession): DecidingStrings & { readonly 
       ...(wasRecovered(session.spaceId) && { sentence: takeOverWords.recovered }),
       isUrgent: true,
     };
+  if (isLeftOut(session)) return { tone: 'waiting', ...takeOverWords.leftOut, isUrgent: true };
   if (group.confirmers?.isLeftBehind === true && view?.isPaused !== true)
     return { tone: 'waiting', ...strings.confirmers.leftBehind, isUrgent: true };
   const nameOf = (deviceId: DeviceId) => nameOfConfirmer(session, deviceId);
@@ -76,8 +80,8 @@ export const decidingLine = ({ tone, sentence, detail }: DecidingStrings): Templ
 /** What this person can do while bookings wait. An admin is offered the safe handover first. */
 export function waitingOffers(session: SpaceSession): TemplateResult | typeof nothing {
   const { group, deviceId } = session;
-  if (group.isRestored) return takeOverRestored(session, isAdmin(session));
-  if (!isAdmin(session) || session.status().pill.type === 'offline') return nothing;
+  if (group.isRestored) return takeOverRestored(session, isAdmin(session), lastKnownVoters(session));
+  if (!isAdmin(session) || isLeftOut(session) || session.status().pill.type === 'offline') return nothing;
   const takeover = takeOverNow(session);
   if (takeover === nothing) return nothing;
   const { handOver, handOverHelp, cannotWait } = strings.confirmers;

@@ -18,10 +18,12 @@ export const strings = {
       guest: (name: string): string =>
         t('bookings.forSomeone.waiting.guest', '{name} (waiting list)', { name }),
     },
+    member: t('bookings.forSomeone.member', 'Member'),
+    noMember: t('bookings.forSomeone.noMember', 'Someone who isn’t a member'),
     seat: t('bookings.forSomeone.seat', 'Seat'),
     cancel: t('bookings.forSomeone.cancel', 'Cancel for them…'),
-    cancelWhose: t('bookings.forSomeone.cancelWhose', 'Cancel a guest’s booking?'),
-    guest: t('bookings.forSomeone.guest', 'Guest'),
+    cancelWhose: t('bookings.forSomeone.cancelWhose', 'Cancel someone’s booking?'),
+    guest: t('bookings.forSomeone.guest', 'Person'),
     cancelQuestion: (name: string) => ({
       title: t('bookings.forSomeone.cancelQuestion.title', 'Cancel the booking for {name}?', { name }),
       no: t('bookings.forSomeone.cancelQuestion.no', 'Keep it'),

@@ -28,6 +28,23 @@ export const strings = {
       'bookings.restored.becomesAdmin',
       'This device becomes the admin. Each other member is asked whether to go along, and earlier links may stop working.',
     ),
+    name: t('bookings.restored.name', 'Your name, for the others to see'),
+    remove: (name: string): string =>
+      t('bookings.restored.remove', 'Remove the lost device of {name}', { name }),
+  },
+  byCode: {
+    takeOver: t(
+      'bookings.byCode.takeOver',
+      'If the devices that confirmed bookings are lost, this device can confirm them instead, starting from what it has recovered.',
+    ),
+    sure: t(
+      'bookings.byCode.sure',
+      'Do this only if you know that they’re lost. Their latest bookings may not be known here.',
+    ),
+  },
+  leftOut: {
+    sentence: t('bookings.leftOut.sentence', 'This device no longer has access.'),
+    detail: t('bookings.leftOut.detail', 'You see the bookings as they were, and can’t make new ones.'),
   },
 
   takeOver: {

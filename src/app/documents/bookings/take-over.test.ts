@@ -16,6 +16,8 @@ test('an editor is told who takes over, and gets no button', () => {
   const sessionOf = (reason: 'not-admin' | 'not-needed') => ({
     group: { recoverable: () => ({ reason }) } as RaftGroupSession,
     mailbox: undefined,
+    profile: () => ({ name: 'Bo', colour: 1 }),
+    setProfile: () => undefined,
   });
   expect(textOf(whoTakesOver(sessionOf('not-admin')))).toContain('Only an admin');
   expect(textOf(takeOverNow(sessionOf('not-admin')))).not.toContain('Take over…');

@@ -4,16 +4,22 @@
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { RaftGroupView } from '../../../replica/raft-group/view.ts';
-import type { SpaceSession } from '../../session/space-session.ts';
+import type { DeviceId } from '../../../base/ids.ts';
+import { nameLengthMax } from '../../../base/limits.ts';
+import { isDrawnName } from '../../people/first-profile.ts';
+import { adminsOf, Naming } from '../../session/naming.ts';
+import { wasRecovered } from '../../session/restored.ts';
+import type { PeopleSession, SpaceSession } from '../../session/space-session.ts';
+import { guestLinksWarning } from '../guest-links-warning.ts';
 import { refusalText } from '../../../ui/booking-strings.ts';
 import type { SheetSlot } from '../../../services/bookings/booking-sheet.ts';
 import { strings } from './take-over-strings.ts';
-import { ask } from '../../../ui/ask.ts';
+import { askFor } from '../../../ui/ask.ts';
 import { tell } from '../../../ui/tell.ts';
 import { nameStrings } from '../../../ui/name-strings.ts';
 import { fullTitle } from '../dates/local-dates.ts';
 
-type Session = Pick<SpaceSession, 'group' | 'mailbox'>;
+type Session = Pick<SpaceSession, 'group' | 'mailbox' | 'profile' | 'setProfile'>;
 
 interface Offer {
   readonly about: string;
@@ -21,15 +27,21 @@ interface Offer {
   readonly sure: string;
   /** The voters may still be active, so their latest decisions must arrive first. */
   readonly needsMailbox: boolean;
+  readonly fields?: () => TemplateResult;
 }
 
-async function takeOver({ group, mailbox }: Session, offer: Offer, host: HTMLElement): Promise<void> {
+async function takeOver(session: Session, offer: Offer, host: HTMLElement): Promise<void> {
+  const { group, mailbox } = session;
   const { title, risk, wait, unfetched } = strings.takeOver;
-  if (!(await ask({ title, text: `${offer.sure} ${risk}`, no: wait, yes: strings.takeOver.do }))) return;
+  const question = { title, text: `${offer.sure} ${risk}`, no: wait, yes: strings.takeOver.do };
+  const form = await askFor(question, offer.fields?.());
+  if (form === undefined) return;
+  const name = (form.get('name') as string | null)?.trim();
+  if (name) session.setProfile({ ...session.profile(), name });
   await mailbox?.catchUp();
   if (offer.needsMailbox && mailbox?.status.isOn === true && !mailbox.status.isFetched)
     tell(host, 'remark-made', unfetched);
-  else await group.takeOver();
+  else await group.takeOver(form.getAll('lost') as DeviceId[]);
 }
 
 function offerOf(session: Session, offer: Offer): TemplateResult | typeof nothing {
@@ -60,10 +72,37 @@ export function whoTakesOver({ group }: Session): TemplateResult | typeof nothin
     : html`<p class="take-over">${refusalText({ reason: 'not-admin' }, undefined)}</p>`;
 }
 
-export function takeOverRestored(session: Session, isAdmin: boolean): TemplateResult | typeof nothing {
-  const { takeOver: about, sure, becomesAdmin } = strings.restored;
-  const asked = isAdmin ? sure : `${sure} ${becomesAdmin}`;
-  return offerOf(session, { about, button: strings.takeOver.ask, sure: asked, needsMailbox: false });
+/** `deciders`: the devices that last confirmed bookings, if they are known. */
+export function takeOverRestored(
+  session: SpaceSession,
+  isAdmin: boolean,
+  deciders: readonly DeviceId[] = [],
+): TemplateResult | typeof nothing {
+  const { takeOver: about, sure } = wasRecovered(session.spaceId) ? strings.byCode : strings.restored;
+  const offer = { about, button: strings.takeOver.ask, sure, needsMailbox: false };
+  if (isAdmin) return offerOf(session, offer);
+  const asked = [sure, strings.restored.becomesAdmin, guestLinksWarning(session)].join(' ').trim();
+  return offerOf(session, { ...offer, sure: asked, fields: () => successorFields(session, deciders) });
+}
+
+/** The others are asked about this person by name, and an admin's lost device should not stay a member. */
+function successorFields(session: PeopleSession, deciders: readonly DeviceId[]): TemplateResult {
+  const naming = new Naming(session);
+  const name = html`<label class="whole"
+    >${strings.restored.name}<input name="name" dir="auto" autocomplete="nickname" maxlength=${nameLengthMax}
+  /></label>`;
+  return html`${isDrawnName(session.profile().name) ? name : nothing}
+  ${adminsOf(session).map(
+    deviceId =>
+      html`<label class="whole tick"
+        ><input
+          type="checkbox"
+          name="lost"
+          value=${deviceId}
+          ?checked=${deciders.length === 0 || deciders.includes(deviceId)}
+        />${strings.restored.remove(naming.label(deviceId))}</label
+      >`,
+  )}`;
 }
 
 /** `whoOf`: who made the request with this id. */

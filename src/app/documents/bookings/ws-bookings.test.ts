@@ -289,6 +289,30 @@ test('an editor is told that only an admin takes over', async () => {
   await expect.element(page.getByText('Can’t wait?')).not.toBeInTheDocument();
 });
 
+test('a booking that a new epoch has yet to decide is no conflict', async () => {
+  const wish = requestOf(session.deviceId, 'Yoko', 1, 0, 1);
+  const resource = readBookings(session.valuesOf(sheetId).document, sheetId).slots[0]?.resource ?? '';
+  const showWith = (owner: string | undefined) =>
+    session.group.show({ ...view(3), conflicts: [{ wish, resource, place: 1, owner }] });
+  const conflicts = page.getByRole('region', { name: 'No longer confirmed' });
+  showWith(requestOf(device(1), 'Bo', 2, 0, 1));
+  open();
+  await expect.element(conflicts).toBeVisible();
+  showWith(undefined);
+  await expect.element(conflicts).not.toBeInTheDocument();
+});
+
+test('a removed member is told so, and is offered no waiting list', async () => {
+  owns(0, 1, requestOf(device(1), 'Bo', 1, 0, 1));
+  session.group.show(view(1));
+  open();
+  const waitingList = page.getByRole('button', { name: /waiting list/ });
+  await expect.element(waitingList).toBeVisible();
+  session.plainAccess.show({ leftOut: { deviceId: device(1), name: 'Bo', wallMs: Date.now() } });
+  await expect.element(page.getByText('This device no longer has access.')).toBeVisible();
+  await expect.element(waitingList).not.toBeInTheDocument();
+});
+
 test('an admin takes over confirming bookings only after confirming it', { tags: 'rest' }, async () => {
   vi.spyOn(session, 'lockState').mockReturnValue({ ...unrestricted, founder: session.deviceId });
   session.group.refusal = undefined;

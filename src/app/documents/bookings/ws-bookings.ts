@@ -17,12 +17,13 @@ import { Agenda, titleOf } from './agenda.ts';
 import { isPast, partiesOf, isOpen } from '../../../workspace/model/sheet.ts';
 import { agendaStyles } from './agenda.styles.ts';
 import { allowanceOf, type Allowance } from '../../../workspace/model/allowance.ts';
-import { bookForItems, cancelForItems, isGuestRequest } from './book-for.ts';
+import { bookForItems, cancelForItems, isOnBehalf } from './book-for.ts';
 import {
   bookedCount,
   decidingLine,
   decidingOf,
   footOf,
+  isLeftOut,
   optionsOf,
   lastKnownVoters,
   waitingOffers,
@@ -36,6 +37,7 @@ import { askBeforeBooking, lateNoteOn, warningsFor } from './sign-up.ts';
 import { showReply } from './shown-replies.ts';
 import { tileOf } from './tile.ts';
 import { tileStyles } from './tile.styles.ts';
+import { cancelFor } from '../../../guests/members/on-behalf.ts';
 import { replyReader } from '../../../guests/members/guest-requests.ts';
 import { singleAttemptOf } from '../../../services/bookings/waiting-list.ts';
 import { conflictsOf } from './take-over.ts';
@@ -245,7 +247,7 @@ export class WsBookings extends DocumentScreen {
       const request = requests.find(one => one.name === name);
       if (request === undefined || request.isWithdrawn) return undefined;
       const all = requests.filter(one => one === request || request.parts.includes(one.name));
-      for (const one of all) markWithdrawn(document, one.name);
+      for (const one of all) (one.enteredBy === undefined ? markWithdrawn : cancelFor)(document, one.name);
       const chosen = all.flatMap(({ resource, place }) =>
         [...slots, ...deleted].filter(one => one.resource === resource).map(slot => ({ slot, place })),
       );
@@ -274,7 +276,9 @@ export class WsBookings extends DocumentScreen {
   #menu(slotState: SlotState, waiting: WaitingState, hasRoom: boolean): TemplateResult {
     const { slot, owners } = slotState;
     const { kind, places } = slot;
-    const releasable = owners.filter(({ name, isReleasable }) => isReleasable && !isGuestRequest(name));
+    const releasable = owners.filter(
+      ({ name, isReleasable }) => isReleasable && !isOnBehalf(this.editing.values.document, name),
+    );
     const entries = () => [
       // For numbered seats, any free one. Which one is shown once it is held.
       {
@@ -342,7 +346,11 @@ export class WsBookings extends DocumentScreen {
             aria-label="${label}: ${title}${isSeat ? `, ${strings.seat(place)}` : ''}"
             @click=${() => {
               if (does !== markWithdrawn) this.#edit(document => does(document, name));
-              else if (name.startsWith(this.session.deviceId)) this.editing.apply(this.#cancelling(name));
+              else if (
+                name.startsWith(this.session.deviceId) ||
+                isOnBehalf(this.editing.values.document, name)
+              )
+                this.editing.apply(this.#cancelling(name));
               else this.#release(slot, [{ name }]);
             }}
           >
@@ -425,10 +433,10 @@ export class WsBookings extends DocumentScreen {
     );
   }
   /** The tile of a slot with one place has no list of people, so the sheet says who entered them. */
-  #singleOwners(): DeviceId[] {
+  #singleOwners(): BookingRequest[] {
     return this.#sheet.slots
       .flatMap(slot => (slot.kind === 'slot' && !isPast(slot) ? this.#requests.for(slot) : []))
-      .flatMap(request => (isOpen(request, this.group) ? request.deviceId : []));
+      .filter(request => isOpen(request, this.group));
   }
   #overlaps(slot: SheetSlot): string[] {
     const requests = this.#requests;
@@ -461,15 +469,20 @@ export class WsBookings extends DocumentScreen {
     const { slots } = this.#sheet;
     const { view } = this.#deciding;
     const deciding = decidingOf(this.session);
-    const conflicts = conflictsIn(document, documentId, view?.conflicts ?? [], resource =>
-      group.owners(resource),
-    );
+    // A new epoch gives a booking its place again if that is still free (AGREE32).
+    const decided = (view?.conflicts ?? []).filter(({ wish, place, owner }) => {
+      const decision = group.decisionOf(wish) ?? { type: 'confirmed', place };
+      return owner !== undefined || decision.type !== 'confirmed' || decision.place !== place;
+    });
+    const conflicts = conflictsIn(document, documentId, decided, resource => group.owners(resource));
     const awaited = awaitedOf(
       view,
       deviceId => nameOfConfirmer(this.session, deviceId),
       lastKnownVoters(this.session),
     );
     const { limit, left, over, waiting } = allowanceOf(document, documentId, this.#sheet, group, this.viewer);
+    const singleOwners = this.#singleOwners();
+    const takesRequests = !isClosed && !isLeftOut(this.session);
     const hasForecast = view?.decides !== true && this.session.hasAllRequests(documentId);
     const stateOf = (slot: SheetSlot): SlotState => {
       const slotState = this.#requests.stateOf(slot, group, view, awaited, held =>
@@ -507,7 +520,7 @@ export class WsBookings extends DocumentScreen {
           const people = [...(slot.kind === 'slot' ? [] : open), ...waiters];
           const slotView: SlotView = {
             slotState: stateOf(slot),
-            waiting: { waiters, mayAsk: !isClosed && left > 0 && !isPast(slot) },
+            waiting: { waiters, mayAsk: takesRequests && left > 0 && !isPast(slot) },
             replies: this.#repliesOf(open),
             waitingReplies: this.#repliesOf(waiters),
             traces: [
@@ -516,6 +529,7 @@ export class WsBookings extends DocumentScreen {
                 document,
                 people.map(({ deviceId }) => deviceId),
                 this.viewer.directory,
+                slot.kind === 'slot' ? [] : open,
               ),
             ],
             isRenamed: this.isRenaming(slot.key),
@@ -527,8 +541,13 @@ export class WsBookings extends DocumentScreen {
           );
         },
       })}
-      ${enteredLines(document, this.#singleOwners(), this.viewer.directory).map(line => html`<p class="trace">${line}</p>`)}
-      ${isClosed ? nothing : this.#selection.bar(slots, left, chosen => this.#ask(chosen))}
+      ${enteredLines(
+        document,
+        singleOwners.map(({ deviceId }) => deviceId),
+        this.viewer.directory,
+        singleOwners,
+      ).map(line => html`<p class="trace">${line}</p>`)}
+      ${takesRequests ? this.#selection.bar(slots, left, chosen => this.#ask(chosen)) : nothing}
       ${this.isOrganising ? addForm(this, editing, this.kind, kind => (this.kind = kind)) : nothing}
       ${deletedOf(this.#sheet, this.#requests, group, editing)}
       ${conflictsOf(conflicts, conflicts.length === 0 ? [] : readShownSlots(document, documentId), name => this.#requests.whoOf(name))}

@@ -46,3 +46,10 @@ test('without a length the days are one span, and a length without a time is ref
   ]);
   expect(() => datesOf({ ...festival, from: '', to: '' }, plain)).toThrow('Enter a time under From');
 });
+
+test('a daily series needs no weekdays', () => {
+  const daily = { ...form, label: '', lastDay: '2027-03-08', minutes: 0, repeat: 'daily' } as const;
+  expect(datesOf(daily, { ...plain, repeats: true })).toMatchObject(
+    [6, 7, 8].map(day => ({ startMs: Date.UTC(2027, 2, day, 15) })),
+  );
+});

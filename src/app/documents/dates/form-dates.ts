@@ -1,7 +1,7 @@
 /** The dates that the form of ws-dates.ts describes. */
 import type { Dated } from '../../../base/time-span.ts';
 import { cleanTitle } from '../../../base/values.ts';
-import { DateError, datesMax, expandSeries, spanOver, type Series } from './series.ts';
+import { DateError, datesMax, expandSeries, hasWeekdays, spanOver, type Series } from './series.ts';
 import { strings } from './strings.ts';
 
 export type Form = Series & { readonly label: string; readonly places: number; readonly endDay: string };
@@ -29,7 +29,7 @@ export function datesOf(form: Form, choices: Choices): Dated[] {
 }
 
 function spansOf(form: Form, { repeats, picked, joinsDays }: Choices): ReturnType<typeof expandSeries> {
-  if (repeats && form.repeat !== 'monthly' && form.weekdays.length === 0)
+  if (repeats && hasWeekdays(form) && form.weekdays.length === 0)
     throw new DateError(strings.errors.noWeekdays);
   if (repeats) return expandSeries(form);
   const runs: [string, string][] = picked ? [] : [[form.firstDay, form.endDay || form.firstDay]];

@@ -14,7 +14,7 @@ export class DateError extends Error {
 export const datesMax = 2000;
 
 /** The last three are monthly: in the first day's week of the month, in the last week, or on its date. */
-export const repeats = ['weekly', 'fortnightly', 'nth-weekday', 'last-weekday', 'monthly'] as const;
+export const repeats = ['daily', 'weekly', 'fortnightly', 'nth-weekday', 'last-weekday', 'monthly'] as const;
 
 /** Days are `2027-01-02` and times `09:00`, as form controls have them. */
 export interface Series {
@@ -41,6 +41,9 @@ export function spanOf(
   return { startMs: start.epochMilliseconds, endMs: end.epochMilliseconds, zone: start.timeZoneId, isAllDay };
 }
 
+export const hasWeekdays = ({ repeat }: Pick<Series, 'repeat'>): boolean =>
+  repeat !== 'daily' && repeat !== 'monthly';
+
 export function expandSeries(series: Series): TimeSpan[] {
   if (series.firstDay === '' || series.lastDay === '') throw new DateError(strings.errors.noDay);
   if (series.firstDay.length > 10 || series.lastDay.length > 10) throw new DateError(strings.errors.year);
@@ -54,7 +57,7 @@ export function expandSeries(series: Series): TimeSpan[] {
    */
   let monday: Temporal.PlainDate | undefined;
   for (let day = first; Temporal.PlainDate.compare(day, last) <= 0; day = day.add({ days: 1 })) {
-    if (repeat !== 'monthly' && weekdays.length > 0 && !weekdays.includes(day.dayOfWeek)) continue;
+    if (hasWeekdays(series) && weekdays.length > 0 && !weekdays.includes(day.dayOfWeek)) continue;
     monday ??= day.subtract({ days: day.dayOfWeek - 1 });
     if (repeat === 'fortnightly' && monday.until(day).days % 14 >= 7) continue;
     if (repeat === 'nth-weekday' && Math.ceil(day.day / 7) !== Math.ceil(first.day / 7)) continue;

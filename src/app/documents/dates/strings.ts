@@ -15,9 +15,11 @@ export const strings = {
   namesHelp: t('dates.namesHelp', 'One a line, or with commas. Each gets the same times.'),
   length: t('dates.length', 'Length of each (minutes)'),
   undivided: t('dates.undivided', 'Undivided'),
+  everyDay: t('dates.repeats.daily', 'Every day'),
   repeat: t('dates.repeat', 'Repeat'),
   howOften: t('dates.howOften', 'How often'),
   repeats: (weekdays: string, day: number) => ({
+    daily: t('dates.repeats.daily', 'Every day'),
     weekly: t('dates.repeats.weekly', 'Every week'),
     fortnightly: t('dates.repeats.fortnightly', 'Every two weeks'),
     'nth-weekday': t(

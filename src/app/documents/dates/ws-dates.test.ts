@@ -61,7 +61,7 @@ test(
   async () => {
     useLocale('en-US');
     const added = open('Run every Monday 9am from April 24, 2038 to April 27, 2038');
-    const sunday = page.getByRole('group', { name: 'Days' }).getByRole('checkbox').nth(1);
+    const sunday = page.getByRole('group', { name: 'Days' }).getByRole('checkbox').nth(2);
     await expect.element(sunday).toHaveAccessibleName('Sun');
     await sunday.click();
     expect(await added()).toEqual(['Run 2038-04-25 09:00', 'Run 2038-04-26 09:00']);

@@ -12,7 +12,7 @@ import { formStyles } from '../../../ui/form.styles.ts';
 import { cityOf, type Dated, identityOf, overlapsAmong, wallTime } from '../../../base/time-span.ts';
 import type { DateOrder } from './calendar-days.ts';
 import { orderIn, parseDates, parseSentence, type OpenOrder, type Reading, type Sentence } from './parse.ts';
-import { DateError, todayIn, weekdayOf, weekOf, repeats as allRepeats } from './series.ts';
+import { DateError, hasWeekdays, todayIn, weekdayOf, weekOf, repeats as allRepeats } from './series.ts';
 import { strings } from './strings.ts';
 import type { HalfDay } from './hours.ts';
 import { localTitle } from './local-dates.ts';
@@ -217,10 +217,18 @@ class WsDates extends LitElement {
     if (weekdays.length === 0 && firstDay.length === 10) this.#set({ weekdays: [weekdayOf(firstDay)] });
   }
 
+  /** What was typed under *Until* becomes the last day. */
+  #setDaily(isDaily: boolean): void {
+    const { lastDay, endDay } = this.form;
+    this.#set({ repeat: isDaily ? 'daily' : 'weekly', lastDay: this.repeats ? lastDay : endDay || lastDay });
+    this.#setRepeating(isDaily);
+  }
+
   #series(): TemplateResult {
     const { repeats } = this;
     const { minutes, weekdays } = this.form;
     const hasMonth = this.#tapsDays && !repeats;
+    const isDaily = repeats && this.form.repeat === 'daily';
     return html`${hasMonth ? this.#month() : nothing}
       <div class="fields">
         ${hasMonth ? nothing : this.#input('firstDay', 'date', repeats ? strings.firstDay : strings.date)}
@@ -240,9 +248,12 @@ class WsDates extends LitElement {
         /></label>
       </div>
       <fieldset aria-label=${strings.days}>
-        <p>${tick('checkbox', strings.repeat, repeats, () => this.#setRepeating(!repeats))}</p>
+        <p>
+          ${tick('checkbox', strings.repeat, repeats, () => this.#setRepeating(!repeats))}
+          ${hasMonth ? nothing : tick('checkbox', strings.everyDay, isDaily, () => this.#setDaily(!isDaily))}
+        </p>
         ${
-          repeats && this.form.repeat !== 'monthly'
+          repeats && hasWeekdays(this.form)
             ? weekOf('2001-01-01').map(day =>
                 tick(
                   'checkbox',
@@ -274,7 +285,7 @@ class WsDates extends LitElement {
       >${strings.howOften}<select
         @change=${(event: Event) => this.#set({ repeat: valueOf(event) as (typeof allRepeats)[number] })}
       >
-        ${allRepeats.map(one => html`<option value=${one} ?selected=${one === this.form.repeat}>${names[one]}</option>`)}
+        ${allRepeats.map(one => html`<option value=${one} .selected=${one === (this.form.repeat ?? 'weekly')}>${names[one]}</option>`)}
       </select></label
     >`;
   }

@@ -8,7 +8,14 @@ import type { Table } from '../../../workspace/export/tables.ts';
 import { addAnswer, beginPoll, setSeveral } from '../../../workspace/model/poll.ts';
 import { spanAsJson } from '../dates/json.ts';
 import { readResult, answerFacts } from '../../../workspace/model/date-poll.ts';
-import { pollAsMarkdown, pollTables, pollAsGrid } from '../../../workspace/export/poll-export.ts';
+import { pollCommentsList, readComments } from '../../../workspace/model/card-comments.ts';
+import { withLinksAsLabels } from '../../../workspace/text/address.ts';
+import {
+  commentsAsMarkdown,
+  pollAsMarkdown,
+  pollTables,
+  pollAsGrid,
+} from '../../../workspace/export/poll-export.ts';
 import { answerFields, searchable } from '../../../workspace/model/fields.ts';
 import { shownTitle, fullTitle } from '../dates/local-dates.ts';
 import type { DayShift, Upcoming } from '../kind.ts';
@@ -21,6 +28,9 @@ export { items } from './items.ts';
 
 const pollOf = (session: ContentSession, documentId: DocumentId) =>
   readResult(session.valuesOf(documentId).document, directoryOf(session));
+
+const commentsOf = (session: ContentSession, documentId: DocumentId) =>
+  readComments(session.valuesOf(documentId).document, 'poll', directoryOf(session));
 
 export function begin(values: ValuesSession): void {
   values.transact(document => beginPoll(document, 'votes', []));
@@ -41,7 +51,9 @@ export function copy(session: ContentSession, from: DocumentId, to: DocumentId, 
 }
 
 export function asMarkdown(session: ContentSession, documentId: DocumentId, title: string): string {
-  return pollAsMarkdown(title, pollOf(session, documentId));
+  return (
+    pollAsMarkdown(title, pollOf(session, documentId)) + commentsAsMarkdown(commentsOf(session, documentId))
+  );
 }
 
 export const asTables = (session: ContentSession, documentId: DocumentId): readonly Table[] =>
@@ -51,11 +63,17 @@ export function asJson(session: ContentSession, documentId: DocumentId): Readonl
   const { by, several, answers, people, description, closedBy, winner } = pollOf(session, documentId);
   const those = (key: string, reply: string) =>
     people.filter(one => one.replies.get(key) === reply).map(({ name }) => name);
+  const comments = commentsOf(session, documentId).map(one => ({
+    name: one.by.name,
+    at: new Date(one.wallMs).toISOString(),
+    text: one.text,
+  }));
   return {
     by,
     several,
     ...(description !== '' && { description }),
     ...(closedBy !== undefined && { closedBy }),
+    ...(comments.length > 0 && { comments }),
     answers: answers.map(({ key, title, when, voters, count }) => ({
       title,
       ...spanAsJson(when),
@@ -75,6 +93,8 @@ export function partsOf(session: ContentSession, documentId: DocumentId): Part[]
       ' · ',
     ),
   }));
+  for (const { text } of commentsOf(session, documentId))
+    parts.push({ key: pollCommentsList, from: 0, text: withLinksAsLabels(text) });
   return poll.description === '' ? parts : [{ key: '', from: 0, text: poll.description }, ...parts];
 }
 
@@ -84,7 +104,7 @@ export const asPaper = (session: ContentSession, documentId: DocumentId, title: 
     titleOf: shownTitle,
     label: fieldStrings.label,
     cell: shownCell,
-  });
+  }) + commentsAsMarkdown(commentsOf(session, documentId));
 
 /** The poll while it lacks this person's answer, and then its chosen date. */
 export function upcoming(session: ContentSession, documentId: DocumentId): Upcoming[] {

@@ -5,9 +5,10 @@ import { Directory } from '../../../workspace/model/people.ts';
 import { selfOf } from '../../people/directory.ts';
 import type { ContentSession } from '../../session/space-session.ts';
 import { twoDevices } from '../../testing/two-devices.ts';
-import type { Edit } from '../../../workspace/model/edits.ts';
+import { trashNode, type Edit } from '../../../workspace/model/edits.ts';
 import {
   bestOf,
+  isWinnerDeleted,
   readClosing,
   readRespondents,
   readResult,
@@ -15,8 +16,11 @@ import {
   setClosed,
   type Reply,
 } from '../../../workspace/model/date-poll.ts';
-import { addAnswer, readPoll, setSeveral, vote } from '../../../workspace/model/poll.ts';
+import { addAnswer, pollTree, readPoll, setSeveral, vote } from '../../../workspace/model/poll.ts';
 import { declinesAll } from './outcome.ts';
+import { addComment } from '../../../workspace/model/card-comments.ts';
+import { asJson, asMarkdown } from './content.ts';
+import { readDocument } from '../exported-data.ts';
 
 const pollId = 'd'.repeat(32) as DocumentId;
 const directory = new Directory();
@@ -135,4 +139,28 @@ test('a poll that an earlier version closed keeps its result', () => {
   const { apply, winner } = datedPoll('yes', 'maybe');
   apply(({ root }) => void root.set('closed', [['Ana', 1]]));
   expect(winner()).toBe('Day 1');
+});
+
+test('a chosen date that is deleted has no successor until somebody chooses one', () => {
+  const { document, close, winner, apply } = datedPoll('yes', 'maybe');
+  close(0);
+  const { id } = readResult(document, directory).winner!;
+  apply(() => void trashNode(document.tree(pollTree), id, selfOf(twoDevices().ana)));
+  expect([winner(), isWinnerDeleted(document, readResult(document, directory))]).toEqual([undefined, true]);
+});
+
+test('comments written while apart are all kept, exported and read back', () => {
+  const { ana, bo, meet, apply } = poll();
+  apply(ana, addComment('poll', { by: selfOf(ana), wallMs: 1, text: '# Evenings' }));
+  apply(bo, addComment('poll', { by: selfOf(bo), wallMs: 2, text: 'Not Monday' }));
+  meet();
+  expect(asMarkdown(bo, pollId, 'When?')).toContain('\nBo: Not Monday\n');
+  const [read] = readDocument({ kind: 'poll', title: 'When?', ...asJson(bo, pollId) });
+  expect(read?.content).toHaveProperty(
+    'comments',
+    expect.arrayContaining([
+      { name: 'Ana', wallMs: 1, text: '# Evenings' },
+      { name: 'Bo', wallMs: 2, text: 'Not Monday' },
+    ]),
+  );
 });

@@ -12,6 +12,7 @@ import { strings } from './strings.ts';
 import { shownTitle } from '../dates/local-dates.ts';
 import { nameOf } from '../../../ui/names.ts';
 import { holdTyping } from '../../../ui/hold-typing.ts';
+import { membersOf } from '../../people/directory.ts';
 
 /** None for an answer that is only text. */
 export function dateItems(host: HTMLElement, editing: Editing, { when, key }: Answer): MenuItem[] {
@@ -44,18 +45,21 @@ export function closedPanel(
   best: readonly Answer[],
   /** Undefined: this person is not editing the poll. */
   choose: ((answer: Answer) => MenuItem) | undefined,
+  isWinnerDeleted: boolean,
 ): TemplateResult {
+  const isDecided = best.length === 1 && !isWinnerDeleted;
   return html`<section class="closed" aria-label=${strings.closing.result}>
     <p>
       ${strings.closing.closedBy(by)} ${late.length === 0 ? nothing : strings.closing.late(late.map(nameOf))}
     </p>
     ${isCounting && best.length === 0 ? html`<p>${strings.closing.counting}</p>` : nothing}
-    ${best.length > 1 ? html`<p>${strings.closing.tie}</p>` : nothing}
-    ${best.slice(0, bestShown).map(
+    ${isWinnerDeleted ? html`<p>${strings.closing.winnerDeleted}</p>` : nothing}
+    ${best.length > 1 && !isWinnerDeleted ? html`<p>${strings.closing.tie}</p>` : nothing}
+    ${(isWinnerDeleted && !choose ? [] : best).slice(0, bestShown).map(
       answer =>
         html`<div>
           <strong>${shownTitle(answer)}</strong>
-          ${(best.length === 1 ? dateItems(host, editing, answer) : choose ? [choose(answer)] : []).map(
+          ${(isDecided ? dateItems(host, editing, answer) : choose ? [choose(answer)] : []).map(
             ({ label, run }) => html`<button type="button" class="button" @click=${run}>${label}</button>`,
           )}
         </div>`,
@@ -73,13 +77,9 @@ export function missingLine(
     .view()
     ?.voters.flatMap(({ isAlwaysOn, deviceId }) => (isAlwaysOn && deviceId ? [deviceId] : []));
   const excused = [...people.map(({ deviceId }) => deviceId), ...(copies ?? [])];
-  const writers = new Set(session.status().devices.map(({ deviceId }) => deviceId)).add(session.deviceId);
-  for (const device of session.lockState()?.removed ?? []) writers.delete(device);
-  for (const device of session.visitors?.among(session.status()) ?? []) writers.delete(device);
-  const missing = directory
-    .everyone()
-    .filter(({ deviceId }) => directory.devicesOf(deviceId).some(device => writers.has(device)))
-    .filter(({ deviceId }) => !excused.some(other => directory.isSame(other, deviceId)));
+  const missing = membersOf(session, directory).filter(
+    ({ deviceId }) => !excused.some(other => directory.isSame(other, deviceId)),
+  );
   if (people.length === 0 || missing.length === 0 || session.isReader) return nothing;
   return html`<p class="missing">${strings.missing(missing.map(({ name }) => name))}</p>`;
 }

@@ -87,6 +87,10 @@ export const strings = {
     places: t('poll.toSlot.places', 'Places'),
   },
   closing: {
+    winnerDeleted: t(
+      'poll.closing.winnerDeleted',
+      'The chosen answer was deleted, and no other is chosen yet.',
+    ),
     close: t('poll.closing.close', 'Close poll'),
     reopen: t('poll.closing.reopen', 'Reopen poll'),
     result: t('poll.closing.result', 'Result'),

@@ -31,6 +31,7 @@ import { answerForSomeone } from './answer-for.ts';
 import { DateList } from './date-list.ts';
 import { dateStyles } from './date-list.styles.ts';
 import {
+  isWinnerDeleted,
   hasInbox,
   type ClosingOptions,
   readClosing,
@@ -70,6 +71,9 @@ import { ruleNotice } from './rule-notices.ts';
 import { wholeListOf } from '../../../ui/format.ts';
 import { fullTitle, recordedTitle } from '../dates/local-dates.ts';
 import { today } from '../../../ui/today.ts';
+import { commentsOf } from '../comment-list.ts';
+import { commentStyles } from '../comment-list.styles.ts';
+import { pollCommentsList } from '../../../workspace/model/card-comments.ts';
 
 const ruleChangesShown = 3;
 /** More avatars would push the count away, so the rest are shown as a number. */
@@ -78,7 +82,7 @@ const datesAdvised = 50;
 
 @customElement('ws-poll')
 export class WsPoll extends DocumentScreen {
-  static override styles = [base, hues, documentStyles, styles, dateStyles];
+  static override styles = [base, hues, documentStyles, styles, dateStyles, commentStyles];
 
   protected readonly items = items;
   /** The keys of the answers whose names are shown. */
@@ -91,9 +95,10 @@ export class WsPoll extends DocumentScreen {
     // Each update reads the whole poll.
   }
 
-  /** Scrolls to an answer, by its key. */
+  /** Scrolls to an answer, by its key, or to the comments. */
   reveal(key: string): void {
-    const found = this.renderRoot.querySelector<HTMLElement>(`[data-key="${key}"] button`);
+    const selector = key === pollCommentsList ? '.comments > form textarea' : `[data-key="${key}"] button`;
+    const found = this.renderRoot.querySelector<HTMLElement>(selector);
     found?.scrollIntoView({ block: 'nearest' });
     found?.focus();
   }
@@ -369,7 +374,7 @@ export class WsPoll extends DocumentScreen {
       ${descriptionField(this.editing, this.isOrganising)}
       <p class="promise" ?hidden=${this.#isFixed}>${hasDates ? strings.dates.promise : promise}</p>
       ${this.#traces({ title: this.name }, people).map(trace => html`<p class="trace">${trace}</p>`)}
-      ${closing && closedPanel(this, this.editing, closing, poll.winner ? [poll.winner] : closing.isCounting ? [] : leadersOf(poll, closing.atMs), this.isOrganising ? this.#choose : undefined)}
+      ${closing && closedPanel(this, this.editing, closing, poll.winner ? [poll.winner] : closing.isCounting ? [] : leadersOf(poll, closing.atMs), this.isOrganising ? this.#choose : undefined, isWinnerDeleted(document, poll))}
       ${
         hasDates
           ? this.#dateList(poll, people, closing?.atMs)
@@ -389,7 +394,7 @@ export class WsPoll extends DocumentScreen {
       ${readRuleChanges(document, directory)
         .slice(-ruleChangesShown)
         .map(({ change, name }) => html`<p class="trace">${ruleStrings[change].did(name)}</p>`)}
-      ${this.deletedItems()}
+      ${commentsOf(this, this.editing, 'poll', directory, this.isReader)} ${this.deletedItems()}
     </div>`;
   }
 

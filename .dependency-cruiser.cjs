@@ -69,7 +69,7 @@ const IMPORTS = {
 /** The folders of src/app. Each may import only those before it, and later ones lazily through chunks.ts. */
 const APP_ORDER =
   `session links people status images attachments documents comments news search tables technical
-  editor merge page clipboard history changes export settings import network guests sharing access vault mailbox safety push
+  editor merge page clipboard history changes export settings import network guests sharing nearby access vault mailbox safety push
   offline runtime shell`.split(/\s+/);
 
 /** Who may import which packages. A library with I/O or native code stays behind its adapter. */

@@ -35,13 +35,13 @@ async function ofExport(library, name, kB) {
 }
 
 export default [
-  ofApp('first editable page', firstPage, 377),
-  ofApp('offline copy', offlineCopy, 2094),
-  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 301),
-  ...catalogues.map(file => ofApp(file, [file], 50)),
+  ofApp('first editable page', firstPage, 378),
+  ofApp('offline copy', offlineCopy, 2151),
+  ofApp(`largest lazy feature (${largestFeature[0]})`, largestFeature, 306),
+  ...catalogues.map(file => ofApp(file, [file], 51)),
   ofApp('Lab', lab, 1470),
   ofApp('guest page', guestPageOf('dist'), 80),
-  await ofExport('space', 'openSpace', 224),
+  await ofExport('space', 'openSpace', 225),
   await ofExport('crdt', 'GCounter', 5),
   await ofExport('consensus', 'FencedResource', 5),
   await ofExport('replication', 'quorumPresets', 5),

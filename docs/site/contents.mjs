@@ -12,6 +12,7 @@ export const CONTENTS = {
       'docs/writing.md',
       'docs/editing.md',
       'docs/records.md',
+      'docs/offline.md',
       'docs/guest-links.md',
       'docs/notifications.md',
       'docs/languages.md',

@@ -8,6 +8,7 @@ import { chromium } from '../support/browsers.ts';
 import { linkOf, accessStateOf, lockWithout, worksUnder } from './rotation.ts';
 import { expect, test } from '../support/test.ts';
 import { allEqual, Writer } from '../support/writer.ts';
+import { Nearby } from '../network/nearby.ts';
 
 declare global {
   var openedAs: string | undefined;
@@ -257,20 +258,17 @@ test(
     await ana.append('Since the lock.');
     await cy.page.goto(server.url);
     await cy.ready();
-    const paste = async () => {
-      const offer = await cy.page.evaluate(() => globalThis.peerloom?.session.pasted.offer());
-      const answer = await ana.page.evaluate(
-        text => globalThis.peerloom?.session.pasted.answer(text),
-        offer ?? '',
-      );
-      const text = answer?.ok === true ? answer.text : '';
-      expect(await cy.page.evaluate(text => globalThis.peerloom?.session.pasted.accept(text), text)).toEqual({
-        ok: true,
-      });
+    const [atAna, atCy] = [new Nearby(ana), new Nearby(cy)];
+    const exchangeCodes = async (reply: string) => {
+      await atAna.paste(await atCy.copy());
+      await expect(atAna.dialog).toContainText(reply);
+      await atCy.paste(await atAna.copy());
     };
-    await paste();
+    for (const at of [atAna, atCy]) await at.open();
+    await exchangeCodes('Their device has missed a change of access.');
     await worksUnder(cy, lockMs);
-    await paste();
+    for (const at of [atAna, atCy]) await at.tap('Start again');
+    await exchangeCodes('Now let them scan this code.');
     await allEqual([ana, cy], has('Since the lock.'));
   },
 );

@@ -97,7 +97,7 @@ test('opening Share creates nothing, and it shows at most 50 words @rest', async
   expect(made).toEqual([false, 0]);
 });
 
-test('the name is asked for once, at the first edit, and a visitor is folded away @rest', async ({
+test('the name is asked for once, at the first edit or on joining, and a visitor is folded away @rest', async ({
   browser,
   server,
 }) => {
@@ -117,6 +117,7 @@ test('the name is asked for once, at the first edit, and a visitor is folded awa
   const bo = await Writer.open(await browser.newContext(), link);
   for (const one of [filter, bo]) await one.shows('Club\nNotes go on');
   await expect.poll(() => bo.page.evaluate(() => getSelection()?.focusNode?.textContent)).toBe('Notes go on');
+  await expect(prompt(bo.page)).toBeVisible();
   await bo.append('!');
   await ana.shows('Club\nNotes go on!');
   await button(bo.page, 'Skip').click();
@@ -125,7 +126,7 @@ test('the name is asked for once, at the first edit, and a visitor is folded awa
   await bo.loaded();
   await bo.append('!');
   await ana.shows('Club\nNotes go on!!');
-  for (const { page } of [filter, bo]) await expect(prompt(page)).toBeHidden();
+  await expect(prompt(bo.page)).toBeHidden();
 
   await expect(ana.pill).toContainText('on 3 of 3 devices');
   await filter.page.close();

@@ -44,14 +44,13 @@ test('a phone is asked for a name, reads no jargon, and reaches its other space 
 
   await page.goto(club);
   await expect(editor).not.toHaveText(/^$|Committee/);
-  await editor.press('!');
   await isPlain('What should others call you?');
   await page.getByRole('textbox', { name: 'What should others call you?' }).fill('Bo');
   await press(page, 'Save');
   await ana.beside('People');
   await expect(button(ana, 'Bo: more')).toBeAttached();
   await page.locator('ws-pill').getByRole('button').first().click();
-  await isPlain('Encrypted copy');
+  await isPlain('Sync with a device nearby');
   await page.keyboard.press('Escape');
   await toSettings(page);
   await isPlain('Make a recovery code');

@@ -24,8 +24,8 @@ const components: Record<keyof typeof journeys, string> = {
   booking: 'bookings coming-up notify-switch',
   importing: 'adding file intake note paste-preview',
   together:
-    'access changes delivery evidence links loom merged mesh network paste people person share switch weave',
-  access: 'locks new-lock old-link reader unshared',
+    'access changes delivery evidence links loom merged mesh nearby network people person share switch trouble weave',
+  access: 'arrival locks new-lock old-link reader unshared',
   takeover: 'author lock-progress',
   deletedMeanwhile: 'review-list',
   returning: 'unseen',

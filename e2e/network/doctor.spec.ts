@@ -30,7 +30,7 @@ test('the connection check reports correctly whether each step works, with advic
   await server.stop();
   await expect.poll(async () => (await ana.status()).signaling).toBe('unreachable');
   await doctor.getByRole('button', { name: 'Check again' }).click();
-  await expect(step('The server doesn’t answer: does not work')).toContainText('Trouble connecting?');
+  await expect(step('The server doesn’t answer: does not work')).toContainText('Sync with a device nearby');
   await expect(step('Bo is connected: works')).toBeVisible();
 
   await bo.page.close();

@@ -2,7 +2,9 @@
 import type { Browser, BrowserContext } from '@playwright/test';
 import { signalingPath } from '../../src/net/signaling.ts';
 import { expect, test } from '../support/test.ts';
-import { openShareOptions, allEqual, Writer } from '../support/writer.ts';
+import { allEqual, Writer } from '../support/writer.ts';
+import { Nearby } from './nearby.ts';
+import { fromBase64Url } from '../../src/base/bytes.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -74,26 +76,16 @@ test('with the server killed somebody joins by an offer and an answer that are p
 
   const cy = await Writer.open(cyContext, server.url);
   await expect.poll(async () => (await cy.status()).signaling).toBe('unreachable');
-  const open = async (writer: Writer) => {
-    await writer.page.getByRole('button', { name: 'Share' }).click();
-    const dialog = writer.page.getByRole('dialog');
-    await openShareOptions(writer.page);
-    await dialog.getByText('Trouble connecting?').click();
-    return dialog;
-  };
-  const [atAna, atCy] = [await open(ana), await open(cy)];
-  await atAna.getByRole('button', { name: 'Create a code' }).click();
-  const offer = await atAna.getByRole('textbox', { name: 'Code to send' }).inputValue();
-  await atCy
-    .getByRole('textbox', { name: 'Code you were sent' })
-    .fill(`  ${offer.slice(0, 500)}\n${offer.slice(500)}`);
-  await atCy.getByRole('button', { name: 'Reply with a code' }).click();
-  // Each is a code as well, which a camera reads.
-  await expect(atAna.getByRole('img', { name: 'Code to send, as a QR code' })).toBeVisible();
-  await expect(atCy.getByRole('img', { name: 'Code to reply with, as a QR code' })).toBeVisible();
-  const answer = await atCy.getByRole('textbox', { name: 'Code to reply with' }).inputValue();
-  await atAna.getByRole('textbox', { name: 'Code they replied with' }).fill(answer);
-  await atAna.getByRole('button', { name: 'Connect' }).click();
+  const [atAna, atCy] = [new Nearby(ana), new Nearby(cy)];
+  for (const at of [atAna, atCy]) await at.open();
+  const offer = await atAna.copy();
+  expect(fromBase64Url(offer)?.length).toBeLessThanOrEqual(300);
+  await atCy.paste(offer.slice(0, 12));
+  await expect(atCy.dialog).toContainText('That isn’t a code for syncing, or only a part of one.');
+  await atCy.paste(`  ${offer.slice(0, 100)}\n${offer.slice(100)}`);
+  await expect(atCy.dialog).toContainText('Now let them scan this code.');
+  await atAna.paste(await atCy.copy());
+  await expect(atAna.dialog).toContainText('Synced with Cy');
 
   for (const writer of [ana, bo, cy]) await writer.connectedTo(2);
   await cy.page.keyboard.press('Escape');

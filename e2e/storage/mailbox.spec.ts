@@ -56,6 +56,26 @@ async function leave(writer: Writer, saved = 'and on the server'): Promise<void>
   await writer.page.close();
 }
 
+test('a link that is copied before the server has answered turns on the server’s copy @rest', async ({
+  context,
+  startServer,
+  folder,
+}) => {
+  const server = await startServer(['--mailboxes', folder]);
+  const copied = Promise.withResolvers<undefined>();
+  await context.route(
+    ({ pathname }) => pathname.startsWith('/mailbox'),
+    route => copied.promise.then(() => route.continue()),
+  );
+  const ana = await Writer.open(context, server.url, 'Ana');
+  const status = () => ana.page.evaluate(() => globalThis.peerloom?.session.mailbox?.status);
+  await ana.type('Notes');
+  await ana.shareLink();
+  expect((await status())?.isOffered).toBeUndefined();
+  copied.resolve(undefined);
+  await expect.poll(status).toMatchObject({ isOn: true, isCurrent: true });
+});
+
 test('with no two browsers open at once, a guest reads, votes and books, and later sees the confirmation @rest', async ({
   browser,
   startServer,

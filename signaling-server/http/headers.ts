@@ -51,7 +51,7 @@ function contentSecurityPolicy(host: string | undefined, tls: boolean, also: rea
  * one day frame.
  */
 const PERMISSIONS = [
-  ...['accelerometer', 'autoplay', 'browsing-topics', 'camera', 'display-capture', 'encrypted-media'],
+  ...['accelerometer', 'autoplay', 'browsing-topics', 'display-capture', 'encrypted-media'],
   ...[
     'geolocation',
     'gyroscope',
@@ -66,7 +66,7 @@ const PERMISSIONS = [
   ...['xr-spatial-tracking'],
 ]
   .map(feature => `${feature}=()`)
-  .concat('clipboard-read=(self)', 'clipboard-write=(self)', 'fullscreen=(self)')
+  .concat('camera=(self)', 'clipboard-read=(self)', 'clipboard-write=(self)', 'fullscreen=(self)')
   .join(', ');
 
 /**

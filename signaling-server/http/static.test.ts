@@ -217,7 +217,8 @@ describe('static files', () => {
         'x-content-type-options': 'nosniff',
         'referrer-policy': 'no-referrer',
       });
-      expect(headers['permissions-policy']).toContain('camera=()');
+      expect(headers['permissions-policy']).toContain('camera=(self)');
+      expect(headers['permissions-policy']).toContain('microphone=()');
     }
     for (const bad of ['a b', 'x; script-src *', 'x,y', '*', "'unsafe-inline'"]) {
       const { headers } = await ask(server, '/', { headers: { host: bad } });

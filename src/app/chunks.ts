@@ -91,12 +91,19 @@ export const load = {
   importFiles: () => import('./import/ws-intake.ts'),
   history: () => Promise.all([import('./history/ws-history.ts'), loadTimeline()]),
   /** The screens of a joiner. */
-  joining: () => Promise.all([import('./sharing/ws-joining.ts'), import('./sharing/ws-waiting.ts')]),
+  joining: () =>
+    Promise.all([
+      import('./sharing/ws-joining.ts'),
+      import('./sharing/ws-waiting.ts'),
+      import('./sharing/ws-arrival.ts'),
+    ]),
   /** In a space that has an access list, and under the link in the share dialog. */
   accessScreens: memoized(() => import('./access/access-screens.ts')),
   /** With the network view: the Lab's space-time diagram. */
   diagram: () => import('./network/diagram/ws-loom.ts'),
   merge: () => Promise.all([import('./merge/ws-merged.ts'), loadTimeline()]),
+  /** With the camera's decoder. */
+  nearby: () => import('./nearby/ws-nearby.ts'),
   network: () => import('./network/ws-network.ts'),
   /** When somebody first pairs two devices, or cancels another's booking. */
   persons: async () => {
@@ -114,7 +121,7 @@ export const load = {
   templates: () => import('./documents/templates.ts'),
   vault: () => import('./vault/vault.ts'),
   /** Under the link in the share dialog: the QR code, and what helps when nobody is reached. */
-  withoutServer: () => import('./sharing/ws-paste.ts'),
+  shareHelp: () => import('./sharing/ws-trouble.ts'),
 };
 
 /** Each is in the chunk of the feature that uses it. */

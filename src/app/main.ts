@@ -3,6 +3,7 @@
  * from there, and loads the screens and the replica.
  */
 import { arrive } from './runtime/arrival.ts';
+import { endFirstProgress, showFirstProgress } from './runtime/first-progress.ts';
 import { appRoot } from './session/app-root.ts';
 import { load, preload } from './chunks.ts';
 import { importChunk } from '../ui/import-chunk.ts';
@@ -21,6 +22,7 @@ async function main(): Promise<void> {
   const language = loadLanguage();
   Object.assign(globalThis, { peerloomImport: (path: string) => language.then(() => importChunk(path)) });
   const arrival = arrive();
+  if (arrival.type === 'opening' && arrival.isJoiner) showFirstProgress();
   // In the order in which they are needed. A joiner's connection takes many round trips after its code has
   // loaded, and the mailbox's text has to be checked and stored. The editor loads meanwhile.
   if (arrival.type === 'opening') {
@@ -46,6 +48,7 @@ async function main(): Promise<void> {
 
 main().catch((error: unknown) => {
   console.error(error);
+  endFirstProgress();
   // Every browser that the build targets has this. An older one cannot parse the screens that would say so.
   root.textContent =
     'canParse' in URL

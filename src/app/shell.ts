@@ -6,6 +6,7 @@ import '../ui/fonts.css';
 import '../ui/tokens.css';
 import '../ui/theme.ts';
 import { html, render } from 'lit';
+import { endFirstProgress } from './runtime/first-progress.ts';
 import { load } from './chunks.ts';
 import type { Failure } from './status/failure-strings.ts';
 import type { SpaceSession } from './session/space-session.ts';
@@ -22,6 +23,7 @@ export interface ShowSpaceOptions {
 }
 
 export function showSpace(root: HTMLElement, session: SpaceSession, options: ShowSpaceOptions = {}): void {
+  endFirstProgress();
   render(html`<ws-space .session=${session} ?joining=${options.joining === true}></ws-space>`, root);
 }
 
@@ -31,6 +33,7 @@ export async function showInsecure(root: HTMLElement): Promise<void> {
 }
 
 export function showFailed(root: HTMLElement, failure: Failure): void {
+  endFirstProgress();
   render(html`<ws-failed .failure=${failure}></ws-failed>`, root);
 }
 

@@ -12,6 +12,8 @@ import { appRoot } from './session/app-root.ts';
 import { OpenFailure } from './runtime/gather.ts';
 import { chunkStuckEvent } from '../ui/import-chunk.ts';
 import { openSpace, reopen } from './runtime/open-space.ts';
+import { labelFirstProgress } from './runtime/first-progress.ts';
+import { frameStrings } from './session/frame-strings.ts';
 import * as shell from './shell.ts';
 import { showAtField, watchLengthLimits } from '../ui/length-limit.ts';
 import { tooLongText } from '../ui/length-strings.ts';
@@ -49,6 +51,7 @@ async function loadFacesAfterEditor(isJoiner: boolean): Promise<void> {
 }
 
 export function start(root: HTMLElement, arrival: Arrival): void {
+  labelFirstProgress(frameStrings.opening);
   const shown = show(root, arrival).catch((error: unknown) => {
     console.error(error);
     shell.showFailed(root, failureOf(error, arrival));

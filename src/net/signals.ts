@@ -105,7 +105,7 @@ export interface Envelope {
   readonly encrypted: Uint8Array<ArrayBuffer>;
 }
 
-/** In base64url, for the server and for people who paste it. */
+/** In base64url, as the server relays it. */
 export function encodeEnvelope({ keyId, sequence, iv, encrypted }: Envelope): string {
   const writer = new Writer().byte(encryptionVersion).bytes(keyId).varUint(sequence).bytes(iv);
   return toBase64Url(writer.bytes(encrypted).finish());

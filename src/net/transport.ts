@@ -13,7 +13,7 @@ import type { DeviceId, ReplicaId } from '../base/ids.ts';
 export type LinkId = string;
 export type Lane = 'control' | 'data';
 
-/** Messages that begin with e0 to ef are not for the replica: files, clusters (ed), and transient ones (ef). */
+/** Messages that begin with e0 to ef are not for the replica: files, clusters (ed), acknowledgements (ee), and transient ones (ef). */
 export const isFileMessage = (bytes: Uint8Array): boolean => (bytes[0] ?? 0) >> 4 === 0xe;
 
 /** What the hello of a refused session has claimed. Nothing has proven it. */
@@ -25,9 +25,14 @@ export interface OtherVersion {
 export type TransportEvent =
   /**
    * `replicaId`: who the other end has proven to be, if links prove that. A peer that then gives
-   * another name lies.
+   * another name lies. `isNearby`: it was made from codes, and also works while the browser is offline.
    */
-  | { readonly type: 'link-up'; readonly linkId: LinkId; readonly replicaId?: ReplicaId }
+  | {
+      readonly type: 'link-up';
+      readonly linkId: LinkId;
+      readonly replicaId?: ReplicaId;
+      readonly isNearby?: true;
+    }
   | { readonly type: 'link-down'; readonly linkId: LinkId; readonly reason: string }
   | { readonly type: 'message'; readonly linkId: LinkId; readonly lane: Lane; readonly bytes: Uint8Array }
   /**

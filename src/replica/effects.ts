@@ -52,8 +52,13 @@ export type Input =
   | { readonly type: 'rows-kept'; readonly token: Token; readonly result: CommitResult }
   /** Undefined if the signature could not be made. */
   | { readonly type: 'signed'; readonly token: Token; readonly signature: Uint8Array | undefined }
-  /** `replicaId`: as `TransportEvent` has it. */
-  | { readonly type: 'link-up'; readonly linkId: LinkId; readonly replicaId?: ReplicaId }
+  /** As `TransportEvent` has it. */
+  | {
+      readonly type: 'link-up';
+      readonly linkId: LinkId;
+      readonly replicaId?: ReplicaId;
+      readonly isNearby?: true;
+    }
   | { readonly type: 'link-down'; readonly linkId: LinkId; readonly reason: string }
   | { readonly type: 'message'; readonly linkId: LinkId; readonly lane: Lane; readonly bytes: Uint8Array }
   | { readonly type: 'rerouted'; readonly linkId: LinkId }

@@ -57,9 +57,11 @@ export function handleInput(wiring: Wiring, view: ReplicaView, input: Input): vo
       wiring.committed(input);
       break;
     case 'link-up':
+      if (input.isNearby) connection.nearby.add(input.linkId);
       wiring.linkUp(input.linkId, input.replicaId);
       break;
     case 'link-down':
+      connection.nearby.delete(input.linkId);
       wiring.linkDown(input.linkId, input.reason);
       break;
     case 'rerouted':

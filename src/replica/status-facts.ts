@@ -17,6 +17,7 @@ export function statusFactsOf(
     forked,
     verification,
     isLocalOnly: wiring.connection.isLocalOnly,
+    nearby: wiring.connection.nearby,
     replicaId: config.replicaId,
     deviceId: devices.ownId,
     nowMs: config.clock.monotonicMs(),

@@ -6,7 +6,7 @@
  */
 import type { DeviceId, ReplicaId } from '../base/ids.ts';
 import type { ReadonlyVectorClock } from '../clocks/vector-clock.ts';
-import type { SignalingState } from '../net/transport.ts';
+import type { LinkId, SignalingState } from '../net/transport.ts';
 import type { StoreFailure } from '../storage/store.ts';
 import { phiSuspect } from '../membership/config.ts';
 import type { MemberState } from '../membership/table.ts';
@@ -106,7 +106,7 @@ export interface SyncStatus {
   readonly keeping: Keeping;
   /** False while the switch in the app is off or the browser is offline. */
   readonly online: boolean;
-  /** The switch is on but the browser is offline, so only this device's tabs are linked. */
+  /** The switch is on but the browser is offline, so only this device's tabs and nearby devices are linked. */
   readonly isLocalOnly?: true;
   readonly signaling: SignalingState;
   readonly peers: readonly PeerStatus[];
@@ -142,6 +142,8 @@ export interface StatusFacts {
   readonly nowMs: number;
   readonly online: boolean;
   readonly isLocalOnly?: boolean;
+  /** The links that work while the browser is offline. */
+  readonly nearby?: ReadonlySet<LinkId>;
   readonly signaling: SignalingState;
   readonly failure: NotKept | undefined;
   /** Own changes the disk has not confirmed. */
@@ -188,7 +190,7 @@ export function deriveStatus(facts: StatusFacts): SyncStatus {
   const { holding, known, coming } = copies;
   const pill = ((): Pill => {
     if (keeping.type === 'not-kept') return keeping;
-    if (!online) return { type: 'offline', changes };
+    if (!online && here.size === 0) return { type: 'offline', changes };
     if (here.size > 0) return { type: 'together', holding, known, keeping: busy || coming > 0, signaling };
     if (known === 1) return { type: 'only-here', keeping: busy, signaling };
     return { type: 'alone', changes, signaling };
@@ -284,7 +286,8 @@ function peerOf(
   const known = link === undefined && deviceId !== undefined ? facts.ackedByDevice.get(deviceId) : undefined;
   const acknowledged = known ?? record?.acknowledged ?? new Map<ReplicaId, number>();
   const sameDevice = deviceId === facts.deviceId;
-  const canReach = facts.online || (sameDevice && facts.isLocalOnly === true);
+  const isNearby = link !== undefined && facts.nearby?.has(link.linkId) === true;
+  const canReach = facts.online || ((sameDevice || isNearby) && facts.isLocalOnly === true);
   return {
     replicaId,
     deviceId,

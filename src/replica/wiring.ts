@@ -38,8 +38,10 @@ import type { History } from './history/history.ts';
 
 interface Connection {
   isOnline: boolean;
-  /** The switch is on but the browser is offline, so only this device's tabs are linked. */
+  /** The switch is on but the browser is offline, so only this device's tabs and `nearby` are linked. */
   isLocalOnly: boolean;
+  /** The links that were made from codes. */
+  readonly nearby: Set<LinkId>;
   signaling: SignalingState;
   /** Sessions that run on a copy of our store. */
   readonly copies: Set<LinkId>;
@@ -70,6 +72,7 @@ export class Wiring {
   readonly connection: Connection = {
     isOnline: true,
     isLocalOnly: false,
+    nearby: new Set(),
     signaling: 'connecting',
     copies: new Set(),
     otherVersions: new Map(),
@@ -238,7 +241,9 @@ export class Wiring {
   /** Whether the network switch and the browser's connectivity let messages pass to this peer. */
   canReach(peer: ReplicaId): boolean {
     const { connection, devices } = this;
-    return connection.isOnline || (connection.isLocalOnly && devices.owners.get(peer) === devices.ownId);
+    if (connection.isOnline || !connection.isLocalOnly) return connection.isOnline;
+    const linkId = this.#peerNetwork?.exchange.linkTable.upByPeer.get(peer)?.linkId;
+    return devices.owners.get(peer) === devices.ownId || connection.nearby.has(linkId ?? '');
   }
   /** Also applies to a member that joins later. */
   pauseRaftGroup(isPaused: boolean): void {

@@ -107,10 +107,10 @@ export function pillStrings(
       };
     case 'offline':
       return pill.changes === 0
-        ? { icon: 'offline', tone: 'waiting', word: t('pill.offline.offline', 'Offline'), detail: idle }
+        ? { icon: 'offline', tone: 'calm', word: offlineTitle, detail: idle }
         : {
             icon: 'offline',
-            tone: 'waiting',
+            tone: 'calm',
             word: t(
               'pill.offline.offlineChangeChanges',
               'Offline · {changes, plural, one {{changes} change} other {{changes} changes}} saved here',
@@ -169,6 +169,8 @@ const keepingStrings: PillStrings = {
 
 /** The heading of the pill's details. */
 export const evidenceTitle = t('pill.evidenceTitle', 'Where your work is');
+
+export const offlineTitle = t('pill.offline.offline', 'Offline');
 
 export type NotKeptReason = Extract<Keeping, { type: 'not-kept' }>['reason'];
 

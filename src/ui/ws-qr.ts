@@ -1,6 +1,5 @@
 /**
- * A text as a QR code, for a phone: its camera reads the text and copies it, if there is no other
- * way to copy between devices. The code that draws it is loaded when the first one is shown.
+ * A text as a QR code, for a phone's camera. The code that draws it is loaded when the first one is shown.
  */
 import { LitElement, css, html, nothing, svg, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';

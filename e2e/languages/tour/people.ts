@@ -1,6 +1,7 @@
 /** Journeys with other members: merging, access and a lecture. */
 import { expect } from '@playwright/test';
 import type { Journey, Tour } from './tour.ts';
+import { addFakeCamera } from '../../network/nearby.ts';
 
 async function personMenu(tour: Tour, name: string): Promise<void> {
   await tour.beside('People');
@@ -21,6 +22,18 @@ export const together: Journey = async tour => {
   const bo = await tour.member(link, 'Bo');
   await bo.connectedTo(1);
   await bo.shows(tour.own('Kosten 120'));
+  await addFakeCamera(page.context());
+  await page.reload();
+  await bo.connectedTo(1);
+  await pill.click();
+  await tour.press('Sync with a device nearby');
+  await tour.look('nearby', tour.find('img', 'Your code, as a QR code'));
+  await tour.press('Scan their code');
+  await tour.look('nearby-scan');
+  await tour.press('Paste their code');
+  await tour.find('textbox', 'Their code').fill(tour.own('Falsch'));
+  await tour.press('Use this code');
+  await tour.lookAndLeave('nearby-refused', page.locator('ws-nearby .problem'));
   await pill.click();
   await tour.look('status', tour.dialog);
   await tour.press('Network', 'switch');
@@ -55,7 +68,7 @@ export const access: Journey = async ana => {
   await ana.write('Verein.');
   const link = await ana.shareLink();
   const eli = await ana.another(link);
-  await eli.look('joined', eli.written('Verein.'));
+  await eli.look('joined', eli.find('button', 'Got it'));
   await eli.rename('Eli');
   await eli.write(' Hallo.');
   await ana.written('Hallo.').waitFor();

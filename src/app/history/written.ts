@@ -15,6 +15,8 @@ import type { AuthorOf } from './moments.ts';
 /** A new period begins after a pause this long, or when someone else writes. */
 export const pauseMs = 60_000;
 
+type Batch = NonNullable<ReturnType<Replica['delivered']['at']>>;
+
 interface Moment {
   readonly replicaId: ReplicaId;
   readonly wallMs: number;
@@ -28,6 +30,23 @@ const beginsChange = (before: Moment | undefined, { replicaId, wallMs, isPersona
 /** How many changes these batches are, as History counts: a typed word is one, not one for each letter. */
 export const changesIn = (batches: readonly Moment[]): number =>
   batches.filter((batch, at) => beginsChange(batches[at - 1], batch)).length;
+
+/** The same for batches of any documents, without what devices wrote by themselves. */
+export function changesAmong(batches: readonly Batch[], catalogueId: DocumentId): number {
+  /** By document. A card's note counts with its board. */
+  const moments = new Map<string, Moment[]>();
+  for (const { body, replicaId, stamp } of batches) {
+    const sections = body.type === 'operations' ? body.sections : [];
+    const edited = sections.filter((_section, index) => !isAutomatic(sections, index));
+    for (const key of new Set(edited.map(({ documentId }) => noteIdPrefix(documentId)))) {
+      const moment = { replicaId, wallMs: stamp.wallMs };
+      if (moments.get(key)?.push(moment) === undefined) moments.set(key, [moment]);
+    }
+  }
+  // Creating a document, or taking a name, edits the catalogue beside what the person has in mind.
+  if (moments.size > 1) moments.delete(noteIdPrefix(catalogueId));
+  return [...moments.values()].reduce((sum, some) => sum + changesIn(some), 0);
+}
 
 /** The status is read many times a second, also while memory holds a whole long log. */
 const countedMax = 4096;
@@ -44,26 +63,13 @@ export function countedInChanges(
   const { delivered } = replica;
   const from = Math.max(0, delivered.length - countedMax);
   const latest = (count: number, isOwn = false): number => {
-    /** By document. A card's note counts with its board. */
-    const batches = new Map<string, Moment[]>();
-    let found = 0;
-    for (let at = delivered.length - 1; at >= from && found < count; at--) {
+    const batches: Batch[] = [];
+    for (let at = delivered.length - 1; at >= from && batches.length < count; at--) {
       const batch = delivered.at(at);
       if (batch === undefined) break;
-      if (isOwn && replica.deviceOf(batch.replicaId) !== replica.deviceId) continue;
-      found++;
-      const { body, replicaId, stamp } = batch;
-      const sections = body.type === 'operations' ? body.sections : [];
-      const edited = sections.filter((_section, index) => !isAutomatic(sections, index));
-      for (const key of new Set(edited.map(({ documentId }) => noteIdPrefix(documentId)))) {
-        const moment = { replicaId, wallMs: stamp.wallMs };
-        if (batches.get(key)?.push(moment) === undefined) batches.set(key, [moment]);
-      }
+      if (!isOwn || replica.deviceOf(batch.replicaId) === replica.deviceId) batches.push(batch);
     }
-    // Creating a document, or taking a name, edits the catalogue beside what the person has in mind.
-    if (batches.size > 1) batches.delete(noteIdPrefix(catalogueId));
-    const changes = [...batches.values()].reduce((sum, moments) => sum + changesIn(moments), 0);
-    return Math.max(Math.min(count, 1), changes);
+    return Math.max(Math.min(count, 1), changesAmong(batches, catalogueId));
   };
   const { pill, peers, devices } = status;
   return {

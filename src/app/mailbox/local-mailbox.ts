@@ -14,6 +14,7 @@ import type { SpaceList } from '../session/space-list-session.ts';
 import { pageServers } from '../session/page-servers.ts';
 import { markNews } from '../session/space-news.ts';
 import { askWhileSending } from './before-unload.ts';
+import { Holdings } from './holdings.ts';
 import { setVisitMark, visitMarkOf } from './visit-marks.ts';
 import { accessUnchecked, mailboxStrings, withMailbox, paused } from './strings.ts';
 import './ws-delivery.ts';
@@ -31,6 +32,7 @@ const ownFirstMs = 20_000;
 const declinedKey = 'mailboxDeclined' satisfies StoredKey<'catalogue'>;
 
 export class LocalMailbox extends MailboxService implements MailboxSession {
+  readonly holdings: Holdings;
   readonly #runtime: SpaceRuntime;
   readonly #catalogue: SpaceSession['catalogue'];
   readonly #spaceList: SpaceList;
@@ -45,6 +47,7 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
     // The Content Security Policy allows no request to a server that only a link names.
     super(runtime, { servers: pageServers(), files: () => session.files(), isCutOff });
     this.#runtime = runtime;
+    this.holdings = new Holdings(runtime, this, changed);
     this.#isCutOff = isCutOff;
     this.#spaceList = session.spaceList;
     this.#catalogue = session.catalogue;
@@ -103,9 +106,24 @@ export class LocalMailbox extends MailboxService implements MailboxSession {
   }
 
   get isUndecided(): boolean {
-    const [{ isOffered, wasEverOn }, { locks, replica }] = [this.status, this.#runtime];
-    if (isOffered !== true || wasEverOn || this.#catalogue.document.root.has(declinedKey)) return false;
-    return locks.state.isFounder && replica.status().devices.length === 0;
+    return this.status.isOffered === true && this.#isFirstShare;
+  }
+  get #isFirstShare(): boolean {
+    const { locks, replica } = this.#runtime;
+    return !this.#hasChoice && locks.state.isFounder && replica.status().devices.length === 0;
+  }
+  get #hasChoice(): boolean {
+    return this.status.wasEverOn || this.#catalogue.document.root.has(declinedKey);
+  }
+  takeDefault(): void {
+    if (!this.#isFirstShare) return;
+    const onAnswer = (): void => {
+      if (this.status.isOffered === undefined) return;
+      unsubscribe();
+      if (this.status.isOffered && !this.#hasChoice) this.setOn(true);
+    };
+    const unsubscribe = this.subscribe(onAnswer);
+    onAnswer();
   }
   decline(): void {
     this.#catalogue.transact(({ root }) => root.set(declinedKey, true));

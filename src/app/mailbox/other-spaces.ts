@@ -33,6 +33,8 @@ import { listAnswerable } from '../documents/answerable.ts';
 
 /** A visit that is still changing keys after this long gives up, and the next tries again. */
 const rekeyWithinMs = 10_000;
+/** How long a visit waits for its disk, before it acknowledges what that has. */
+const storedWithinMs = 2000;
 /** Each key rotation leads to another mailbox. */
 const rotationsFollowedMax = 3;
 
@@ -160,6 +162,8 @@ async function serve(runtime: SpaceRuntime, mailbox: MailboxService): Promise<Se
   if (hasNewAnswers) markNews(runtime.spaceId, true);
   // A member's request may have come with the last fetch.
   if (!isDone || hasOthersEdits(runtime.replica, before)) return undefined;
+  await within(webSystem, storedWithinMs, runtime.driver, () => runtime.replica.status().whole);
+  await mailbox.acknowledge();
   return { partIds: [...mailbox.partIds, ...answerIds], inboxes, hasWindow };
 }
 

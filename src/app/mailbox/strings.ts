@@ -252,12 +252,12 @@ export function mailboxStrings(status: ShownStatus, isReader: boolean): MailboxS
  */
 export function withMailbox(
   base: PillStrings,
-  { pill, copies }: SyncStatus,
+  { pill, copies, online }: SyncStatus,
   status: ShownStatus,
 ): PillStrings {
   const { isOn, isCurrent, isIncomplete, failure } = status;
   const isAtRest = ['kept', 'single'].includes(base.icon) || base.isAlone === true;
-  if (!isOn || !isAtRest) return base;
+  if (!isOn || !isAtRest || !online) return base;
   const isOnlyHere = pill.type === 'only-here';
   const { holding, known } = copies;
   if (isCurrent && isIncomplete)

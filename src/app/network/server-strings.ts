@@ -94,7 +94,7 @@ function faultStrings(
         ),
         action: t(
           'doctor.server.fault.behindProxy.action',
-          'Start the server again. Until then, people can join through Share, Options, Trouble connecting?',
+          'Start the server again. Until then, people can use Sync with a device nearby, in the status.',
         ),
       };
     case 'no-server':
@@ -144,12 +144,12 @@ function faultStrings(
         action: isSecure
           ? t(
               'doctor.server.fault.silent.openInNew',
-              'Open {address} in a new tab: the browser says which. Meanwhile, people can join through Share, Options, Trouble connecting?',
+              'Open {address} in a new tab: the browser says which. Meanwhile, people can use Sync with a device nearby, in the status.',
               { address },
             )
           : t(
               'doctor.server.fault.silent.startServerAgain',
-              'Start the server again. Until then, people can join through Share, Options, Trouble connecting?',
+              'Start the server again. Until then, people can use Sync with a device nearby, in the status.',
             ),
       };
     }

@@ -1,4 +1,5 @@
 /** Has the service worker fetch the rest of the app once the page is idle, until it has it all. */
+import { offlineCopy } from '../session/offline-copy.ts';
 
 /** The page is idle when nobody has typed or pointed for this long, … */
 const pauseMs = 2000;
@@ -32,6 +33,7 @@ export async function fillCacheWhenIdle(): Promise<void> {
       if (!isComplete) return;
       clearInterval(timer);
       complete.abort();
+      offlineCopy.resolve(true);
     };
     registration.active?.postMessage({ type: 'fill' }, [port2]);
   };

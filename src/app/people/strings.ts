@@ -48,6 +48,7 @@ export const strings = {
   unread: (count: number): string => t('people.unread', '{count} unread', { count }),
   /** The status of the others, while this device is offline. */
   unreachable: t('people.unreachable', 'Unknown while you’re offline'),
+  stillOut: t('people.stillOut', 'Still out'),
   close: t('people.close', 'Close'),
   standing: {
     remove: t('people.standing.remove', 'Remove…'),

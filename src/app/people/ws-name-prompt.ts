@@ -1,6 +1,6 @@
 /**
- * The one place that asks for a name: after a person's first edit, vote or booking, and for a reader once the space is
- * there. It stands below the document, so that nothing moves under a finger, and it never takes the focus.
+ * The one place that asks for a name: once the space has somebody else in it, or after a person's first edit, vote or
+ * booking. It stands below the document, so that nothing moves under a finger, and it never takes the focus.
  */
 import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -86,10 +86,9 @@ export class WsNamePrompt extends LitElement {
     if (this.session !== undefined && this.#following.follow(this.session)) this.#check(this.session);
   }
 
-  #check(session: DocumentsSession & Pick<SpaceSession, 'awaitedSince' | 'profile'>): void {
+  #check(session: DocumentsSession & Pick<SpaceSession, 'profile' | 'status'>): void {
     const isWanted = isDrawnName(session.profile().name) && storedPreference(skippedKey) === undefined;
-    this.isShown =
-      isWanted && (session.isReader ? session.awaitedSince === undefined : this.#findEdit(session));
+    this.isShown = isWanted && (session.status().devices.length > 0 || this.#findEdit(session));
   }
 
   #findEdit({ replica, opening, deviceId }: DocumentsSession): boolean {

@@ -137,6 +137,18 @@ export const styles = css`
     font-variant-numeric: tabular-nums;
     text-wrap: pretty;
   }
+  .person.person > .line.out {
+    display: flex;
+    grid-area: 3 / 2 / auto / -1;
+    align-items: center;
+    gap: 6px;
+    color: var(--ink-2);
+  }
+  .out .icon {
+    width: 14px;
+    height: 14px;
+    color: var(--waiting);
+  }
   .self .line {
     grid-column: 2 / -1;
   }

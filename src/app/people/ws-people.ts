@@ -123,8 +123,15 @@ export class WsPeople extends LitElement {
         ${this.view?.nameNotes?.[device.key]?.map(note => `${note} · `)}
         ${reads(device, this.view?.lock) ? strings.standing.reads(isGone(device)) : this.#line(device)}
       </p>
+      ${this.#isOut(device) ? html`<p class="line out">${icons.clock}${strings.stillOut}</p>` : nothing}
       <div class="acts">${this.#follow(device, name)} ${this.#menu(device, name)}</div>
     </li>`;
+  }
+
+  /** A member's device that is away, and is not known to have everything. */
+  #isOut(device: DeviceView): boolean {
+    const isMember = this.view?.calm.devices.some(({ deviceId }) => deviceId === device.key) === true;
+    return isMember && this.view?.isReader !== true && isGone(device) && device.lacks !== 0;
   }
 
   #line(device: DeviceView): string {

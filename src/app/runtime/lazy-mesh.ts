@@ -3,7 +3,6 @@
  * its traffic for the network view, and offers that view's statistics.
  */
 import type { Traffic } from '../../net/framed-links.ts';
-import type { PastedDone, PastedText } from '../../net/pasted.ts';
 import type { Lane, LinkId, SendResult, TransportEvent } from '../../net/transport.ts';
 import type { Mesh } from '../../net/webrtc/mesh.ts';
 import { RenewableMesh } from '../../space/runtime/renewable-mesh.ts';
@@ -66,17 +65,5 @@ export class LazyMesh extends RenewableMesh<Mesh> {
   }
   iceServers(): readonly RTCIceServer[] {
     return this.inner?.iceServers() ?? [];
-  }
-
-  // ── Without a server ──────────────────────────────────────────────────────────────────────────────────────
-
-  async offerText(): Promise<string | undefined> {
-    return (await this.created()).offerText();
-  }
-  async answerText(offer: string): Promise<PastedText> {
-    return (await this.created()).answerText(offer);
-  }
-  async acceptText(answer: string): Promise<PastedDone> {
-    return (await this.created()).acceptText(answer);
   }
 }

@@ -8,7 +8,6 @@ import { EncryptedSignals } from '../../net/webrtc/encrypted-signals.ts';
 import type { Room } from '../../space/runtime/platform.ts';
 import type { EarlySockets } from './early-sockets.ts';
 import { followServers, type OpenedSpace } from './space-servers.ts';
-import { PastedLinks } from '../../net/webrtc/pasted-links.ts';
 
 export type LinksConfig = Omit<MeshConfig, 'platform' | 'signals' | 'self' | 'identity' | 'note'> & {
   /** No link comes up, and signals wait, until the space is open. */
@@ -28,7 +27,6 @@ export async function makeMesh({ signaling, sockets, space, room, ...config }: L
   };
   const mesh = new Mesh({
     hasLocalLinks: true,
-    pasted: ports => new PastedLinks(ports),
     ...config,
     platform,
     signals,

@@ -15,7 +15,7 @@ import type { Locks, LockState } from '../../space/access/api.ts';
 import type { SpaceRuntime } from '../../space/runtime/space-runtime.ts';
 import { nobleCrypto } from '../../base/crypto.ts';
 import { Naming } from '../session/naming.ts';
-import type { LectureSession, PastedTexts } from '../session/network-session.ts';
+import type { LectureSession } from '../session/network-session.ts';
 import type { Merge, MergedPage } from '../session/merge-session.ts';
 import type { Met, Person, SpaceSession, UnsharedText } from '../session/space-session.ts';
 import type { PageSession, ValuesSession } from '../session/document-session.ts';
@@ -78,7 +78,6 @@ export class LocalSession implements SpaceSession {
         this.runtime.driver.step({ type: 'link-switched', ...switched });
     },
   };
-  readonly pasted: PastedTexts;
   readonly storage: LocalStorage;
   readonly group: LocalRaftGroup;
   readonly mesh: LazyMesh;
@@ -144,14 +143,6 @@ export class LocalSession implements SpaceSession {
         changed();
       },
     );
-    this.pasted = {
-      offer: () => mesh.offerText(),
-      answer: async offer => {
-        const text = await locks.loaded?.answerPasted(offer);
-        return text === undefined ? mesh.answerText(offer) : { ok: true, text };
-      },
-      accept: answer => mesh.acceptText(answer),
-    };
     locks.catchUp = () => this.loadMailbox().then(() => this.mailbox?.catchUp());
     locks.subscribe(changed);
     documents.subscribe((_documentId, { local }) => {
@@ -288,6 +279,14 @@ export class LocalSession implements SpaceSession {
   shownStatus(): ReturnType<Replica['status']> {
     return countedInChanges(this.status(), this.replica, this.#catalogueId);
   }
+  knownStatus(): ReturnType<Replica['status']> {
+    const status = this.status();
+    return countedInChanges(
+      this.mailbox?.holdings.complete(status) ?? status,
+      this.replica,
+      this.#catalogueId,
+    );
+  }
   get visitors(): Upkeep['visitors'] | undefined {
     return this.#upkeep?.visitors;
   }
@@ -369,6 +368,11 @@ export class LocalSession implements SpaceSession {
 
   async unsharedText(): Promise<readonly UnsharedText[]> {
     return (await load.unsharedText()).unsharedText(this);
+  }
+
+  async nearby() {
+    const [{ NearbyLinks }, mesh] = await Promise.all([load.nearby(), this.mesh.created()]);
+    return mesh.nearby(ports => new NearbyLinks(ports));
   }
 
   async files() {

@@ -4,6 +4,7 @@
  */
 import { packBatchesMax } from '../../base/limits.ts';
 import { fillCacheWhenIdle } from '../offline/fill-cache.ts';
+import { offlineCopy } from '../session/offline-copy.ts';
 import { appRoot } from '../session/app-root.ts';
 import { askForNewerVersions } from './newer-version.ts';
 import { scriptUrl } from '../../ui/trusted.ts';
@@ -32,7 +33,17 @@ export async function registerServiceWorker(
   ready: (apply: () => void) => void,
   logLength: () => number,
 ): Promise<void> {
-  if (!('serviceWorker' in navigator) || import.meta.env.DEV) return;
+  if (!('serviceWorker' in navigator) || import.meta.env.DEV) {
+    offlineCopy.resolve(false);
+    return;
+  }
+  await register(ready, logLength).catch((error: unknown) => {
+    offlineCopy.resolve(false);
+    throw error;
+  });
+}
+
+async function register(ready: (apply: () => void) => void, logLength: () => number): Promise<void> {
   const { serviceWorker } = navigator;
   // The first installation would slow a joiner whose history is still arriving.
   for (let before = -Infinity; serviceWorker.controller === null && logLength() - before >= packBatchesMax;) {

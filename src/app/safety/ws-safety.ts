@@ -190,14 +190,15 @@ export class WsSafety extends LitElement {
     if (session === undefined) return nothing;
     const { facts, actions } = strings;
     const lost = this.person?.record.lost.map(deviceOf) ?? [];
-    // The status pill's status, so that the two agree.
-    const status = this.view?.calm ?? session.status();
+    // What would be left after a loss must not rest on remembered acknowledgements.
+    const live = session.status();
+    const status = session.visitors?.leaveOut(live) ?? live;
     const devices = status.devices.filter(({ deviceId }) => !lost.includes(deviceId));
     const { runtime } = session;
     const mailbox = session.mailbox?.status;
     const vault = this.vault?.view();
     const key = this.person?.record.current?.key;
-    const current = devices.filter(({ lacks }) => lacks === 0);
+    const current = devices.filter(({ lacks, isCatchingUp }) => lacks === 0 || isCatchingUp);
     const copies = devices.filter(({ deviceId }) => session.named().names.get(deviceId)?.isAlwaysOn);
     const own = devices.filter(({ deviceId }) =>
       session.devicesOfPerson(session.deviceId).includes(deviceId),

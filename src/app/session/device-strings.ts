@@ -64,14 +64,21 @@ function stateParts(peer: PeerStatus, away: boolean): readonly string[] {
   }
 }
 
+/** A device may sync in the background, so an acknowledgement does not show that its person was there. */
+function lastWord({ metMs, syncedMs = 0 }: DeviceView, nowMs: number): string {
+  if (syncedMs > (metMs ?? 0) + 60_000)
+    return t('devices.deviceLine.seen.lastSynced', 'Last synced {when}', { when: whenOf(syncedMs, nowMs) });
+  return metMs === undefined
+    ? t('devices.deviceLine.seen.notSeenYet', 'Not seen yet')
+    : t('devices.deviceLine.seen.lastSeen', 'Last seen {when}', { when: whenOf(metMs, nowMs) });
+}
+
 /** A device's status line in the People panel. `nowMs`: since 1970. */
-export function deviceLine({ best, tabs, away, lacks, metMs, needsLink }: DeviceView, nowMs: number): string {
+export function deviceLine(device: DeviceView, nowMs: number): string {
+  const { best, tabs, away, lacks, needsLink } = device;
   if (needsLink && best === undefined) return t('devices.deviceLine.needsNewLink', 'Needs a new link');
   if (best === undefined) {
-    const seen =
-      metMs === undefined
-        ? t('devices.deviceLine.seen.notSeenYet', 'Not seen yet')
-        : t('devices.deviceLine.seen.lastSeen', 'Last seen {when}', { when: whenOf(metMs, nowMs) });
+    const seen = lastWord(device, nowMs);
     return lacks === undefined ? seen : `${seen} · ${behind(lacks)}`;
   }
   const line = peerLine({ ...best, behind: lacks ?? best.behind }, away);

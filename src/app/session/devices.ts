@@ -21,6 +21,8 @@ export interface DeviceView {
   /** How many of our changes it lacks, as in `DeviceStatus`. */
   readonly lacks: number | undefined;
   readonly metMs: number | undefined;
+  /** When it signed the last acknowledgement that has reached this device. */
+  readonly syncedMs?: number | undefined;
   /** An always-on copy that must be restarted with a new invitation: see `needsLink`. */
   readonly needsLink: boolean;
   readonly isOurs: boolean;
@@ -48,7 +50,11 @@ export function devicesOf(
   people: readonly Person[],
   met: ReadonlyMap<DeviceId, Met>,
   persons?: PersonSession,
-  logged?: { nameOf(deviceId: DeviceId): string | undefined; needsLink(deviceId: DeviceId): boolean },
+  logged?: {
+    nameOf(deviceId: DeviceId): string | undefined;
+    needsLink(deviceId: DeviceId): boolean;
+    syncedMs?(deviceId: DeviceId): number | undefined;
+  },
 ): DevicesView {
   const personOf = (replicaId: ReplicaId) => people.find(person => person.replicaId === replicaId);
   const lacks = new Map(devices.map(device => [device.deviceId, device.lacks]));
@@ -80,6 +86,7 @@ export function devicesOf(
       isProtected: tabs.some(({ replicaId }) => personOf(replicaId)?.isProtected === true),
       lacks: lacks.get(key as DeviceId) ?? best?.behind,
       metMs: known?.metMs,
+      syncedMs: logged?.syncedMs?.(key as DeviceId),
       isOurs: persons?.ours.includes(key as DeviceId) === true,
       isAnother: false,
       canTakeOut: persons?.canTakeOut(key as DeviceId) === true,

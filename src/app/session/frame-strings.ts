@@ -2,6 +2,7 @@
 import { t } from '../../ui/messages.ts';
 
 export const frameStrings = {
+  opening: t('frame.opening', 'Opening your invitation…'),
   spaces: t('frame.spaces', 'Spaces'),
   settings: t('frame.settings', 'Settings'),
   documents: t('frame.documents', 'Documents'),

@@ -1,19 +1,9 @@
-/** The UI's interface to the links: traffic, joining without a server, and lectures. */
+/** The UI's interface to the links: traffic and lectures. */
 import type { ReplicaId } from '../../base/ids.ts';
 import type { Traced } from '../../base/trace.ts';
-import type { PastedDone, PastedText } from '../../net/pasted.ts';
 import type { LinkId } from '../../net/transport.ts';
 import type { LectureState } from './lecture-state.ts';
 import type { Taped } from './tape.ts';
-
-/** Joining without a server: people carry two texts from one to the other. */
-export interface PastedTexts {
-  /** A text for somebody who has the space open. Undefined if none could be made. */
-  offer(): Promise<string | undefined>;
-  /** A text to give back to the person who made the offer. */
-  answer(offer: string): Promise<PastedText>;
-  accept(answer: string): Promise<PastedDone>;
-}
 
 /** How a link goes if it is not direct: through the server, or to a tab of this browser. */
 export type Relayed = 'relayed' | 'slowed' | 'local';

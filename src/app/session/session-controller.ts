@@ -167,7 +167,7 @@ export class SessionController {
   #read(): void {
     const session = this.#session;
     if (session === undefined) return;
-    const status = session.shownStatus();
+    const status = session.knownStatus();
     const people = session.people();
     const naming = new Naming(session, status, people);
     const labelled = people.map(person => {
@@ -188,6 +188,7 @@ export class SessionController {
     const devices = devicesOf(status, people, session.met(), session.group.persons, {
       nameOf: deviceId => latestName(session, deviceId),
       needsLink: deviceId => needsLink(session, deviceId),
+      syncedMs: deviceId => session.mailbox?.holdings.syncedMs(deviceId),
     });
     const missing = session.missing();
     const calm = this.#calmOf(session.visitors?.leaveOut(status) ?? status);
@@ -236,7 +237,7 @@ export class SessionController {
       keysFirst(() => {
         this.#endDip();
         // Takes the status as it is by now: what came since is no news of its own.
-        const present = this.#session?.shownStatus() ?? status;
+        const present = this.#session?.knownStatus() ?? status;
         if (this.view !== undefined)
           this.view = { ...this.view, calm: this.#session?.visitors?.leaveOut(present) ?? present };
         this.#read();

@@ -6,6 +6,7 @@ import type { LogReader } from '../../space/reading/log-reader.ts';
 import type { Changed } from '../../space/document-sessions.ts';
 import type { DeviceId, DocumentId, ReplicaId, SpaceId } from '../../base/ids.ts';
 import type { DeviceNames } from '../../replica/peers/device-names.ts';
+import type { NearbyLinks } from '../../net/webrtc/nearby-links.ts';
 import type { Files } from '../../space/files/files.ts';
 import type { LockState, Locks } from '../../space/access/api.ts';
 import type { Replica } from '../../replica/replica.ts';
@@ -15,7 +16,7 @@ import type { VaultSession } from './vault-session.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import type { LastPosition, RecentDocument, SpaceList } from './space-list-session.ts';
 import type { PageSession, ValuesSession } from './document-session.ts';
-import type { PastedTexts, NetworkSession, LectureSession } from './network-session.ts';
+import type { NetworkSession, LectureSession } from './network-session.ts';
 import type { StorageSession } from './storage-session.ts';
 import type { RaftGroupSession } from './raft-group-session.ts';
 import type { MergedPage, Merge } from './merge-session.ts';
@@ -173,12 +174,15 @@ export interface SpaceSession extends ContentSession {
   locks(): Promise<Locks>;
   /** What this device wrote before it became a reader, and nobody else has. */
   unsharedText(): Promise<readonly UnsharedText[]>;
-  readonly pasted: PastedTexts;
+  /** Loads the code for links without a server. A key rotation replaces them. */
+  nearby(): Promise<NearbyLinks>;
   readonly storage: StorageSession;
   /** Loads the vault's code. */
   vault(): Promise<VaultSession>;
   /** `status`, with changes counted as History counts them, and not in batches. */
   shownStatus(): SyncStatus;
+  /** The same with what absent devices have acknowledged, for the status and People. No warning may rely on it. */
+  knownStatus(): SyncStatus;
   /** Undefined until the code that finds them has loaded (people/visitors.ts). */
   readonly visitors:
     | { among(status: SyncStatus): readonly DeviceId[]; leaveOut(status: SyncStatus): SyncStatus }

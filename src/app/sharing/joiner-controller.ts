@@ -49,6 +49,12 @@ export class JoinerController {
     return this.#isJoiner && !this.isWaiting;
   }
 
+  /** Undefined unless this tab was opened to join, and shows the space. */
+  get arrival(): 'under-way' | 'complete' | undefined {
+    if (this.#hasArrived) return 'complete';
+    return this.isJoiner ? 'under-way' : undefined;
+  }
+
   /** Call it before the space is drawn. */
   beforeRender(
     session: PeopleSession & Pick<SpaceSession, 'awaitedSince' | 'page'>,

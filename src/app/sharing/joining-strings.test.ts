@@ -32,9 +32,7 @@ test('a stalled step of joining gives the reason and advice', () => {
   const failed = (now: ReturnType<typeof status>, waitedMs = 0) =>
     joiningSteps(now, () => undefined, 0, waitedMs).find(({ state }) => state === 'failed');
   expect(failed(status({ type: 'offline', changes: 0 }))?.help).toContain('back online');
-  expect(failed(status(onlyHere, { signaling: 'unreachable' }))?.help).toContain(
-    'Share, Options, Trouble connecting?',
-  );
+  expect(failed(status(onlyHere, { signaling: 'unreachable' }))?.help).toContain('Sync with a device nearby');
   expect(failed(status(onlyHere), nobodyAfterMs)?.help).toContain('to open it');
   expect(failed(status(onlyHere), nobodyAfterMs - 1)).toBeUndefined();
 });
@@ -48,9 +46,9 @@ test('people who wait for a space read what holds it up, and never that people a
   expect(waiting(status(onlyHere, { signaling: 'unreachable' }))).toEqual([
     'The server can’t be reached',
     false,
-    'paste',
+    'nearby',
   ]);
   const offline = status({ type: 'offline', changes: 0 });
-  expect(waiting(offline)).toEqual(['You’re offline', false, undefined]);
+  expect(waiting(offline)).toEqual(['You’re offline', false, 'nearby']);
   expect(waiting(offline, false)).toEqual(['The network is off in this tab', false, 'network']);
 });

@@ -4,8 +4,11 @@
  */
 import type { SyncStatus } from '../../replica/status.ts';
 import { nobodyAfterMs } from './joiner-timeouts.ts';
+import { listOf, wholeListOf } from '../../ui/format.ts';
 import { nameOf } from '../../ui/names.ts';
 import { t } from '../../ui/messages.ts';
+
+const namesListedMax = 6;
 
 export interface JoiningStep {
   readonly key: 'server' | 'reached' | 'verified' | 'changes' | 'done';
@@ -46,7 +49,7 @@ export function joiningSteps(
               title: t('joining.serverCantBe', 'The server can’t be reached'),
               help: t(
                 'joining.peerloomKeepsTrying',
-                'Peerloom keeps trying. The person who invited you can let you in without it: Share, Options, Trouble connecting?',
+                'Peerloom keeps trying. The person who invited you can let you in without it: both open the status, then Sync with a device nearby.',
               ),
             }
           : { key: 'server', state: 'now', title: t('joining.connectingServer', 'Connecting to the server') },
@@ -142,12 +145,34 @@ export const strings = {
   turnOn: t('joining.turnOn', 'Turn on the network'),
 } as const;
 
+export const arrivalStrings = {
+  label: t('joining.arrival.label', 'Your invitation'),
+  joining: t('joining.arrival.joining', 'Getting the space you were invited to'),
+  looking: t('joining.arrival.looking', 'Finding a device or server that has it…'),
+  receiving: t('joining.arrival.receiving', 'Receiving its documents…'),
+  joined: (name: string): string =>
+    name === ''
+      ? t('joining.arrival.joined', 'You joined this space.')
+      : t('joining.arrival.joinedNamed', 'You joined “{name}”.', { name }),
+  people: (names: readonly string[]): string =>
+    names.length === 0
+      ? ''
+      : t('joining.arrival.people', '{names} {count, plural, one {is} other {are}} in it.', {
+          names: names.length > namesListedMax ? listOf(names) : wholeListOf(names),
+          count: names.length,
+        }),
+  preparing: t('joining.arrival.preparing', 'Getting ready for use offline…'),
+  ready: t('joining.arrival.ready', 'Ready for use offline.'),
+  notOffline: t('joining.arrival.notOffline', 'This browser needs a connection to open it again.'),
+  hide: t('joining.arrival.hide', 'Got it'),
+} as const;
+
 /** Shown in place of a page of which nothing is here yet. */
 export interface WaitingStrings {
   readonly title: string;
   readonly help: string;
   /** What people can do here: switch the network on, or join without the server. */
-  readonly way?: 'network' | 'paste';
+  readonly way?: 'network' | 'nearby';
 }
 
 /**
@@ -171,6 +196,7 @@ export function waitingStrings(
         'joining.waiting.keepTabOpen',
         'Keep this tab open. The space you were invited to appears here when you’re back online and someone who has it is, too.',
       ),
+      way: 'nearby',
     };
   if (signaling === 'unreachable')
     return {
@@ -179,7 +205,7 @@ export function waitingStrings(
         'joining.waiting.peerloomKeepsTrying',
         'Peerloom keeps trying. The space you were invited to appears here as soon as it can. The person who invited you can also let you in without the server.',
       ),
-      way: 'paste',
+      way: 'nearby',
     };
   if (isBlocked)
     return {

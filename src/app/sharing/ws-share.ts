@@ -11,7 +11,7 @@ import { showModal } from '../../ui/back.ts';
 import { base } from '../../ui/base.styles.ts';
 import { dialogStyles } from '../../ui/dialog.styles.ts';
 import { formStyles } from '../../ui/form.styles.ts';
-import { load, preload } from '../chunks.ts';
+import { load, preload, whenLoaded } from '../chunks.ts';
 import type { DocumentsView, ListedDocument } from '../documents/documents-controller.ts';
 import { canHaveGuests } from '../documents/guest-links.ts';
 import type { GuestLinkPanel, PanelHost } from '../guests/guest-link-panel.ts';
@@ -76,7 +76,7 @@ export class WsShare extends LitElement {
     this.access = isReader ? 'read' : 'edit';
     this.meaning = isReader ? [] : strings.meaning;
     // Most people want only the link; if the rest does not load, they still have that.
-    preload('withoutServer', 'accessScreens');
+    preload('shareHelp', 'accessScreens');
     void this.session?.loadMailbox().then(() => this.requestUpdate());
     void findPublicRoot().then(() => this.requestUpdate());
     await this.updateComplete;
@@ -158,8 +158,13 @@ export class WsShare extends LitElement {
     // That closes the past, also for what was deleted while this dialog was open.
     if (this.#audience === 'members' && this.access === 'read')
       void this.session?.locks().then(access => access.link('read'));
-    if (this.#audience === 'members' && this.session?.mailbox !== undefined)
-      this.renderRoot.querySelector('ws-delivery')?.takeDefault();
+    if (this.#audience !== 'members') return;
+    const { session } = this;
+    if (session?.mailbox?.status.isOffered === undefined)
+      void whenLoaded('mailbox')
+        .then(() => session?.loadMailbox())
+        .then(() => session?.mailbox?.takeDefault());
+    else this.renderRoot.querySelector('ws-delivery')?.takeDefault();
   };
   /** The chosen link. A guest link is made now if there is none. */
   #takeLink(): string | Promise<string> {
@@ -327,7 +332,7 @@ export class WsShare extends LitElement {
               <p>${this.meaning}</p>
               ${this.#otherDevices(href)}`
       }
-      <ws-paste .texts=${session?.pasted} .spaceId=${session?.spaceId ?? ''}></ws-paste>
+      <ws-trouble .session=${session}></ws-trouble>
       <ws-links .session=${session} .view=${view}></ws-links>`;
   }
 

@@ -28,7 +28,6 @@ export const styles = css`
     text-wrap: pretty;
   }
   .button,
-  ws-paste,
   ws-vault-fetch {
     margin-top: 24px;
   }

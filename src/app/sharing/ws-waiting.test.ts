@@ -40,7 +40,7 @@ describe.each([
     await expect.element(title).toBeVisible();
     expect(await accessibilityFaults()).toEqual([]);
     session.show(status(onlyHere, { signaling: 'unreachable' }));
-    await expect.element(page.getByText('Join without a server')).toBeVisible();
+    await expect.element(page.getByText('Sync with a device nearby')).toBeVisible();
     expect(await accessibilityFaults()).toEqual([]);
     expect(document.documentElement.scrollWidth).toBeLessThanOrEqual(width);
   });

@@ -7,7 +7,8 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { preload } from '../chunks.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import { waitingStrings, strings } from './joining-strings.ts';
-import type { PastedTexts } from '../session/network-session.ts';
+import { nearbyLabel } from '../status/nearby-strings.ts';
+import { openNearby } from '../status/open-nearby.ts';
 import type { SpaceSession } from '../session/space-session.ts';
 import { base } from '../../ui/base.styles.ts';
 import { tell } from '../../ui/tell.ts';
@@ -18,7 +19,6 @@ export class WsWaiting extends LitElement {
   static override styles = [base, styles];
 
   @property({ attribute: false }) view: SessionView | undefined;
-  @property({ attribute: false }) texts: PastedTexts | undefined;
   @property({ attribute: false }) session: SpaceSession | undefined;
   /** A newcomer has no vault, and is not shown the word. */
   @state() private isReturning = false;
@@ -47,8 +47,10 @@ export class WsWaiting extends LitElement {
             >
               ${strings.turnOn}
             </button>`
-          : way === 'paste'
-            ? this.#paste()
+          : way === 'nearby'
+            ? html`<button type="button" class="button" @click=${() => openNearby(this.session)}>
+                ${nearbyLabel}
+              </button>`
             : nothing
       }
       ${way === undefined && view.status.online ? this.#vault() : nothing}
@@ -66,13 +68,6 @@ export class WsWaiting extends LitElement {
         ${strings.returning}
       </button>
       ${this.isReturning ? html`<ws-vault-fetch .session=${this.session}></ws-vault-fetch>` : nothing}`;
-  }
-
-  #paste(): TemplateResult {
-    // Comes from the browser's own store if the server is gone. If it does not load, the waiting
-    // screen remains.
-    preload('withoutServer');
-    return html`<ws-paste .texts=${this.texts}></ws-paste>`;
   }
 }
 

@@ -180,7 +180,7 @@ export const styles = css`
       --status-bar-display: none;
       padding-bottom: 0;
     }
-    :host([typing]) :is(ws-keep-open, ws-name-prompt:not(:focus-within)) {
+    :host([typing]) :is(ws-keep-open, ws-arrival, ws-name-prompt:not(:focus-within)) {
       display: none;
     }
   }

@@ -316,6 +316,7 @@ export class WsSpace extends LitElement {
     const isElsewhere = documents?.atHome === true || documents?.atSettings === true;
     return html`
       <ws-topbar
+        .session=${session}
         .view=${view}
         .pageTitle=${this.#title}
         ?titled=${this.titled}
@@ -357,12 +358,7 @@ export class WsSpace extends LitElement {
         ${this.#renderWelcome(session)}
         ${
           isWaiting
-            ? html`<ws-waiting
-                .view=${view}
-                .texts=${session.pasted}
-                .session=${session}
-                ?inert=${this.#panels.cover}
-              ></ws-waiting>`
+            ? html`<ws-waiting .view=${view} .session=${session} ?inert=${this.#panels.cover}></ws-waiting>`
             : nothing
         }
         ${this.#renderScreen(session)} ${this.#past.render()} ${this.#author.render()}
@@ -377,6 +373,13 @@ export class WsSpace extends LitElement {
       </main>
       <div class="bars">
         <ws-keep-open></ws-keep-open>
+        <ws-arrival
+          .session=${session}
+          .view=${this.#joiner.arrival && view}
+          .documents=${this.#joiner.arrival && documents}
+          ?arrived=${this.#joiner.arrival === 'complete'}
+          ?hidden=${isElsewhere || this.#panels.cover}
+        ></ws-arrival>
         <ws-name-prompt
           .session=${session}
           ?hidden=${isElsewhere || this.#panels.cover}

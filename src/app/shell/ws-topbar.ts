@@ -3,6 +3,7 @@ import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { customElement, property, query } from 'lit/decorators.js';
 import type { ReplicaId } from '../../base/ids.ts';
 import type { SessionView } from '../session/session-controller.ts';
+import type { SpaceSession } from '../session/space-session.ts';
 import { isDoubted, isGone, type DeviceView } from '../session/devices.ts';
 import type { Profile } from '../../replica/peers/profile.ts';
 import { initialsAmong, nameOf } from '../../ui/names.ts';
@@ -25,6 +26,7 @@ export class WsTopbar extends LitElement {
   static override styles = [base, brand, styles];
 
   @property({ attribute: false }) view: SessionView | undefined;
+  @property({ attribute: false }) session: SpaceSession | undefined;
   @property() pageTitle = '';
   /** The document's own title has been scrolled away, so the bar shows it. */
   @property({ type: Boolean }) titled = false;
@@ -75,7 +77,7 @@ export class WsTopbar extends LitElement {
       ${view.isReader ? html`<ws-reader></ws-reader>` : nothing}
       <div class="state">
         ${elsewhere ? nothing : this.#people(view)}
-        <ws-pill .view=${view} ?joining=${this.joining}></ws-pill>
+        <ws-pill .session=${this.session} .view=${view} ?joining=${this.joining}></ws-pill>
       </div>
       ${
         elsewhere

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { device, onlyHere, peer, status } from '../testing/plain-status.ts';
-import { evidence } from './evidence-strings.ts';
+import { evidence, offlineSentence } from './evidence-strings.ts';
 
 type Seen = Parameters<typeof evidence>[0];
 const seen = (calm: Seen['calm'], more: Partial<Seen> = {}): Seen => ({
@@ -15,8 +15,13 @@ const sentenceOf = (view: Seen, key: string) => evidence(view).find(one => one.k
 
 test('the sync details distinguish the network switch from an offline browser, and explain an unreachable server', () => {
   const offline = status({ type: 'offline', changes: 1 });
-  expect(sentenceOf(seen(offline, { networkSwitch: false }), 'network')).toContain('You switched it off');
-  expect(sentenceOf(seen(offline), 'network')).toContain('This device is offline');
+  expect(offlineSentence(seen(offline, { networkSwitch: false }))).toContain(
+    'when you switch the network on',
+  );
+  expect(offlineSentence(seen(offline))).toBe(
+    'Your newest change is saved on this device. It is sent when you reconnect.',
+  );
+  expect(evidence(seen(offline)).map(({ tone }) => tone)).not.toContain('waiting');
   expect(sentenceOf(seen(status(onlyHere, { signaling: 'unreachable' })), 'server')).toBe(
     'The server doesn’t answer; trying again. People already connected stay connected.',
   );
@@ -43,9 +48,5 @@ test('the number of copies is the status indicator’s, and each device that lac
 test('a space with a copy on the server is not said to be only on this device', () => {
   const mailbox = { isOn: true, evidence: { tone: 'safe', sentence: '' } } as Seen['mailbox'];
   const shown = evidence(seen(status(onlyHere), { mailbox })).filter(({ isDetail }) => isDetail !== true);
-  expect(shown.map(({ label }) => label)).toEqual([
-    'No other device has joined yet.',
-    'Encrypted copy',
-    'Network',
-  ]);
+  expect(shown.map(({ label }) => label)).toEqual(['No other device has joined yet.', 'Server', 'Network']);
 });

@@ -6,6 +6,8 @@ import { behindText, copiesText, protectedText } from './copy-strings.ts';
 import type { IconName } from '../../ui/all-icons.ts';
 import type { SessionView } from '../session/session-controller.ts';
 import type { Tone } from '../../ui/pill-strings.ts';
+import type { Holding } from '../../space/acknowledgements/own-changes.ts';
+import { serverLine } from './holder-strings.ts';
 import { t } from '../../ui/messages.ts';
 
 /** One line of evidence behind the pill. */
@@ -20,31 +22,62 @@ export interface Evidence {
 }
 
 type Seen = Pick<SessionView, 'calm' | 'networkSwitch' | 'devices' | 'isProtected' | 'missing'> &
-  Partial<Pick<SessionView, 'isReader' | 'mailbox'>>;
+  Partial<Pick<SessionView, 'isReader' | 'mailbox'>> & {
+    /** What the mailbox last had of this device's changes, if there are any. */
+    readonly onServer?: Holding | undefined;
+    /** The people are listed, each with what they have. */
+    readonly listsPeople?: boolean;
+  };
 
 export function evidence(view: Seen): readonly Evidence[] {
-  const { calm, isReader = false, mailbox } = view;
+  const { calm, isReader = false, missing } = view;
   return [
-    copiesEvidence(view),
-    ...(mailbox?.isOn === true
-      ? [
-          {
-            key: 'mailbox',
-            icon: 'signaling',
-            label: t('evidence.label', 'Encrypted copy'),
-            ...mailbox.evidence,
-          } as const,
-        ]
-      : []),
+    {
+      ...copiesEvidence(view),
+      isDetail: calm.pill.type === 'offline' && calm.copies.known > 1 && missing === 0,
+    },
+    ...mailboxEvidence(view),
     { ...diskEvidence(view, isReader), isDetail: calm.keeping.type !== 'not-kept' },
     ...verificationEvidence(calm.verification),
     ...(calm.lost > 0 ? [damageEvidence(calm.lost)] : []),
-    networkEvidence(calm, view.networkSwitch, isReader),
+    networkEvidence(view),
     { ...serverEvidence(calm), isDetail: calm.signaling !== 'unreachable' },
   ];
 }
 
-function copiesEvidence({ calm, devices, missing, mailbox }: Seen): Evidence {
+/** Being offline is no fault, and this is all that is said about it. Undefined in any other state. */
+export function offlineSentence({ calm: { pill }, networkSwitch, isReader }: Seen): string | undefined {
+  if (pill.type !== 'offline') return undefined;
+  if (isReader === true || pill.changes === 0)
+    return t(
+      'evidence.offline.idle',
+      'You have the space on this device. New changes arrive when you {networkSwitch, select, true {reconnect} other {switch the network on}}.',
+      { networkSwitch },
+    );
+  return t(
+    'evidence.offline.changes',
+    '{count, plural, one {Your newest change is saved on this device. It is} other {Your # newest changes are saved on this device. They are}} sent when you {networkSwitch, select, true {reconnect} other {switch the network on}}.',
+    { count: pill.changes, networkSwitch },
+  );
+}
+
+function mailboxEvidence({ calm, mailbox, onServer }: Seen): Evidence[] {
+  if (mailbox?.isOn !== true) return [];
+  const line = { key: 'mailbox', icon: 'signaling', label: t('evidence.server.label', 'Server') } as const;
+  const had = onServer && serverLine(onServer, Date.now());
+  if (!calm.online) {
+    const sentence = had ?? t('evidence.mailbox.keeps', 'Keeps an encrypted copy');
+    return [{ ...line, tone: onServer?.type === 'all' ? 'safe' : 'calm', sentence }];
+  }
+  const isSilent = mailbox.failure === 'unreachable' && mailbox.localError === undefined && !mailbox.isCutOff;
+  return [
+    had !== undefined && isSilent
+      ? { ...line, tone: 'waiting', sentence: had }
+      : { ...line, ...mailbox.evidence },
+  ];
+}
+
+function copiesEvidence({ calm, devices, missing, mailbox, listsPeople }: Seen): Evidence {
   const { holding, known, coming } = calm.copies;
   // "Only on this device" would contradict the next line.
   if (known === 1 && missing === 0 && mailbox?.isOn === true)
@@ -57,7 +90,7 @@ function copiesEvidence({ calm, devices, missing, mailbox }: Seen): Evidence {
     };
   const isAll = missing === 0 && holding === known;
   const names = new Map(devices.others.map(({ key, profile }) => [key, profile.name]));
-  const behind = coming > 0 ? [] : calm.devices.filter(({ lacks }) => lacks !== 0);
+  const behind = coming > 0 || listsPeople === true ? [] : calm.devices.filter(({ lacks }) => lacks !== 0);
   return {
     key: 'copies',
     icon: 'devices',
@@ -152,7 +185,7 @@ function damageEvidence(lost: number): Evidence {
   };
 }
 
-function networkEvidence({ online }: SyncStatus, isSwitchedOn: boolean, isReader: boolean): Evidence {
+function networkEvidence({ calm: { online, pill } }: Seen): Evidence {
   const line = { key: 'network', label: t('evidence.network.label', 'Network') } as const;
   if (online)
     return {
@@ -161,26 +194,19 @@ function networkEvidence({ online }: SyncStatus, isSwitchedOn: boolean, isReader
       tone: 'safe',
       sentence: t('evidence.network.switchOffWork', 'Switch it off to work offline in this tab.'),
     };
-  return {
-    ...line,
-    icon: 'offline',
-    tone: 'waiting',
-    sentence: isSwitchedOn
-      ? t(
-          'evidence.network.deviceOfflineNew',
-          'This device is offline. {isReader, select, true {New changes arrive when it’s back online.} other {Keep writing: your changes are sent when it’s back online.}}',
-          { isReader },
-        )
-      : t(
-          'evidence.network.youSwitchedOff',
-          'You switched it off in this tab. {isReader, select, true {New changes arrive when you switch it on.} other {Keep writing: your changes are sent when you switch it on.}}',
-          { isReader },
-        ),
-  };
+  const sentence =
+    pill.type === 'together'
+      ? t('evidence.network.nearby', 'Offline, and connected to a device nearby.')
+      : '';
+  return { ...line, icon: 'offline', tone: 'calm', sentence };
 }
 
 function serverEvidence({ signaling }: SyncStatus): Evidence {
-  const line = { key: 'server', icon: 'signaling', label: t('evidence.server.label', 'Server') } as const;
+  const line = {
+    key: 'server',
+    icon: 'signaling',
+    label: t('evidence.connection.label', 'Connection to the server'),
+  } as const;
   switch (signaling) {
     case 'connected':
       return {

@@ -48,6 +48,7 @@ export const styles = css`
     inset: var(--top, 56px) var(--right, 16px) auto auto;
     width: 380px;
     max-width: calc(100vw - 32px);
+    max-height: calc(100dvh - var(--top, 56px) - 16px);
     margin: 0;
     padding: 16px 20px 20px;
     border: 1px solid var(--line);
@@ -58,10 +59,8 @@ export const styles = css`
     line-height: 20px;
   }
   h2 {
-    margin-bottom: 12px;
-    font-size: 15px;
-    line-height: 24px;
-    font-weight: 600;
+    margin-bottom: 6px;
+    font: 600 20px/28px var(--read);
   }
   @media ${onPhone} {
     .pill {
@@ -85,6 +84,7 @@ export const styles = css`
       inset: auto 8px calc(64px + env(safe-area-inset-bottom)) 8px;
       width: auto;
       max-width: none;
+      max-height: calc(100dvh - 80px - env(safe-area-inset-bottom));
     }
   }
 `;

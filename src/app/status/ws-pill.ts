@@ -7,7 +7,8 @@ import { customElement, property, query, state } from 'lit/decorators.js';
 import { icons } from '../../ui/icons.ts';
 import { base, tones } from '../../ui/base.styles.ts';
 import type { SessionView } from '../session/session-controller.ts';
-import { evidenceTitle, pillStrings } from '../../ui/pill-strings.ts';
+import type { SpaceSession } from '../session/space-session.ts';
+import { evidenceTitle, offlineTitle, pillStrings } from '../../ui/pill-strings.ts';
 import { styles } from './ws-pill.styles.ts';
 
 @customElement('ws-pill')
@@ -15,6 +16,7 @@ export class WsPill extends LitElement {
   static override styles = [base, tones, styles];
 
   @property({ attribute: false }) view: SessionView | undefined;
+  @property({ attribute: false }) session: SpaceSession | undefined;
   @property({ type: Boolean }) joining = false;
   /** The popover is open (ws-evidence.ts, which loads with shell/beside.ts). */
   @state() private open = false;
@@ -56,11 +58,12 @@ export class WsPill extends LitElement {
         id="why"
         popover
         role="dialog"
-        aria-labelledby="why-title"
+        aria-label=${evidenceTitle}
         @beforetoggle=${(event: ToggleEvent) => this.#place(event)}
       >
-        <h2 id="why-title">${evidenceTitle}</h2>
+        <h2>${view.calm.pill.type === 'offline' ? offlineTitle : evidenceTitle}</h2>
         <ws-evidence
+          .session=${this.session}
           .view=${this.open ? view : undefined}
           @evidence-left=${() => this.panel.hidePopover()}
         ></ws-evidence>

@@ -110,6 +110,9 @@ export class TestSession extends LocalSession {
   override shownStatus(): SyncStatus {
     return this.#status;
   }
+  override knownStatus(): SyncStatus {
+    return this.#status;
+  }
   override people(): Person[] {
     return [...super.people(), ...this.#peers];
   }

@@ -1,6 +1,6 @@
 /**
  * Makes the links of a mesh, at most one to each peer. A link begins as a tunnel (tunnel/) where there is a pipe.
- * A direct connection is dialled (../dialer.ts), answered, or made from two texts (pasted-links.ts), and takes
+ * A direct connection is dialled (../dialer.ts), answered, or made from two codes (nearby-links.ts), and takes
  * over from the tunnel. Each is used only after its own handshake (proven-link.ts).
  */
 import { toHex } from '../../base/bytes.ts';
@@ -13,7 +13,7 @@ import { askToDial, readSignalData, type Signal } from '../signals.ts';
 import type { Lane, LinkId } from '../transport.ts';
 import type { Carrier, CarrierEvents } from './carrier.ts';
 import type { MeshConfig } from './mesh-config.ts';
-import type { DirectLink, Attempt, PastedLinks } from './pasted-links.ts';
+import type { NearbyLinks, NearbyPorts } from './nearby-links.ts';
 import { PeerLink } from './peer-link.ts';
 import { ProvenLink, type ProvenLinkEvents } from './proven-link.ts';
 import type { Room } from './room.ts';
@@ -28,6 +28,20 @@ export type Route = 'direct' | 'relayed' | 'slowed' | 'local';
 /** In a crowd, membership chooses the links. A tab of this browser that no server lists after this has no server. */
 const listedWithinMs = 3_000;
 
+export type DirectLink = ProvenLink<PeerLink>;
+
+/** `refused`: the handshake has failed. */
+export type AttemptOutcome = 'up' | 'unreachable' | 'other-version' | 'refused';
+
+/** A link whose other end may not be known yet. */
+export interface Attempt {
+  peer: LinkId;
+  readonly dial: string;
+  readonly initiator: boolean;
+  /** Only for a link from codes. The first call has the outcome. */
+  readonly report?: (outcome: AttemptOutcome) => void;
+}
+
 export interface ConnectionEvents {
   readonly up: (peer: LinkId, replicaId: ReplicaId) => void;
   readonly down: (peer: LinkId, reason: string) => void;
@@ -40,8 +54,8 @@ export interface ConnectionEvents {
 }
 
 export class Connections {
-  readonly pasted: PastedLinks | undefined;
   readonly tunnels: Tunnels;
+  readonly #self: LinkId;
   readonly #config: MeshConfig;
   readonly #dialer: Dialer;
   readonly #room: Room;
@@ -50,6 +64,9 @@ export class Connections {
   /** Direct links, and attempts at them. */
   readonly #links = new Map<LinkId, DirectLink>();
   readonly #local: LocalRoom | undefined;
+  /** The links that were made from codes. */
+  readonly #fromCodes = new WeakSet<DirectLink>();
+  #nearby: NearbyLinks | undefined;
 
   constructor(
     config: MeshConfig,
@@ -64,17 +81,7 @@ export class Connections {
     this.#room = room;
     this.#refusals = refusals;
     this.#events = events;
-    this.pasted = config.pasted?.({
-      self,
-      signals: config.signals,
-      make: attempt => this.#make(attempt, () => undefined),
-      adopt: (attempt, link) => {
-        this.#adopt(attempt, link);
-      },
-      isLinked: peer => this.#links.get(peer)?.isOpen === true,
-      nowMs: () => performance.now(),
-      note: events.note,
-    });
+    this.#self = self;
     this.tunnels = new Tunnels({
       self,
       secret: Promise.resolve(config.identity).then(({ authentication }) => authentication),
@@ -96,6 +103,27 @@ export class Connections {
       absent: peer => room.setLocal(peer, false),
       frame: (from, pipe, body) => this.tunnels.received(from, pipe, body),
     });
+  }
+
+  /** Made on first use, by code that loads then. `isLinked`: as in `NearbyPorts`. */
+  nearby(make: (ports: NearbyPorts) => NearbyLinks, isLinked: NearbyPorts['isLinked']): NearbyLinks {
+    return (this.#nearby ??= make({
+      self: this.#self,
+      signals: this.#config.signals,
+      make: attempt => this.#make(attempt, () => undefined),
+      adopt: (attempt, link) => {
+        this.end(attempt.peer, 'redialled');
+        this.#fromCodes.add(link);
+        this.#adopt(attempt, link);
+      },
+      isLinked,
+      note: this.#events.note,
+    }));
+  }
+  /** Whether the link or the attempt is from codes. It needs no more than a local network. */
+  isNearby(peer: LinkId): boolean {
+    const link = this.#links.get(peer);
+    return link !== undefined && this.#fromCodes.has(link);
   }
 
   #hasDirectLink(peer: LinkId): boolean {
@@ -124,7 +152,7 @@ export class Connections {
 
   /** Dials whom it is time to dial, directly or through a tunnel. */
   dialDue(nowMs: number): void {
-    this.pasted?.tick();
+    this.#nearby?.tick(nowMs);
     if (this.#room.isOnline) for (const step of this.#dialer.due(nowMs)) this.#execute(step);
     this.#local?.tick(nowMs);
     this.tunnels.tick(nowMs, new Set([...this.#dialer.unreached(), ...this.#tabsWithoutServer(nowMs)]));
@@ -143,14 +171,15 @@ export class Connections {
   }
 
   close(): void {
-    this.pasted?.close();
+    this.#nearby?.cancel();
     this.tunnels.close();
     this.#local?.close();
     for (const link of [...this.#links.values()]) link.close('closed');
   }
 
-  giveUpAll(reason: string): void {
-    for (const peer of [...this.#links.keys()]) this.giveUp(peer, reason);
+  giveUpAll(reason: string, sparesNearby: boolean): void {
+    for (const peer of [...this.#links.keys()])
+      if (!sparesNearby || !this.isNearby(peer)) this.giveUp(peer, reason);
     this.#dialer.clear();
   }
 
@@ -314,7 +343,7 @@ export class Connections {
 
   /** `own.closed` has no reason if it never was up. */
   #prove<Under extends Carrier>(
-    attempt: Pick<Attempt, 'peer'>,
+    attempt: Pick<Attempt, 'peer' | 'report'>,
     make: (events: CarrierEvents) => Under,
     timeouts: number,
     own: Pick<ProvenLinkEvents, 'frame'> & {
@@ -326,15 +355,19 @@ export class Connections {
     const events: ProvenLinkEvents = {
       open: ({ replicaId }) => {
         isUp = true;
+        attempt.report?.('up');
         own.up(replicaId);
       },
       copied: () => {
+        attempt.report?.('refused');
         this.#room.copied(attempt.peer, true);
       },
       otherVersion: peer => {
+        attempt.report?.('other-version');
         this.#room.refuseVersion(attempt.peer, peer);
       },
       refused: reason => {
+        attempt.report?.(reason === 'too-late' ? 'unreachable' : 'refused');
         if (reason === 'too-late') this.#dialer.timedOut(attempt.peer);
         this.#refusals.add(`handshake: ${reason}`);
       },
@@ -346,6 +379,7 @@ export class Connections {
         this.#events.drained(attempt.peer);
       },
       closed: reason => {
+        attempt.report?.('unreachable');
         own.closed(isUp ? reason : undefined);
       },
     };

@@ -33,9 +33,11 @@ export type DecryptRefusal =
   /** A member encrypted it, but it is not a signal. */
   | 'form';
 
-export type Opened =
-  | { readonly ok: true; readonly signal: Signal }
-  | { readonly ok: false; readonly reason: DecryptRefusal };
+interface Refused {
+  readonly ok: false;
+  readonly reason: DecryptRefusal;
+}
+export type Opened = { readonly ok: true; readonly signal: Signal } | Refused;
 
 const keyIdLabel = utf8('peerloom/signaling-key');
 
@@ -70,16 +72,29 @@ export class EncryptedSignals {
     return this.#lastFrom.size;
   }
 
-  async encrypt(from: string, to: string, signal: Signal): Promise<string> {
+  encrypt(from: string, to: string, signal: Signal): Promise<string> {
+    return this.encryptBytes(from, to, encodeSignal(signal));
+  }
+  async encryptBytes(from: string, to: string, bytes: Uint8Array): Promise<string> {
     const iv = crypto.getRandomValues(new Uint8Array(ivBytes));
     const clear = { keyId: this.#keyId, sequence: ++this.#sequence, iv };
     const parameters = this.#parameters(clear, from, to);
-    const encrypted = await crypto.subtle.encrypt(parameters, this.#key, encodeSignal(signal));
+    const encrypted = await crypto.subtle.encrypt(parameters, this.#key, bytes.slice());
     return encodeEnvelope({ ...clear, encrypted: new Uint8Array(encrypted) });
   }
 
   /** One at a time: otherwise, of two signals at once, the later sequence would win. */
   async open(from: string, to: string, body: string): Promise<Opened> {
+    const opened = await this.openBytes(from, to, body);
+    if (!opened.ok) return opened;
+    const signal = decodeSignal(new TextDecoder().decode(opened.bytes));
+    return signal === undefined ? refuse('form') : { ok: true, signal };
+  }
+  async openBytes(
+    from: string,
+    to: string,
+    body: string,
+  ): Promise<{ readonly ok: true; readonly bytes: Uint8Array } | Refused> {
     const decoded = decodeEnvelope(body);
     if (!decoded.ok) return refuse(decoded.reason === 'version' ? 'version' : 'malformed');
     const envelope = decoded.value;
@@ -96,8 +111,7 @@ export class EncryptedSignals {
       return refuse('seal');
     }
     this.#note(from, envelope.sequence);
-    const signal = decodeSignal(new TextDecoder().decode(opened));
-    return signal === undefined ? refuse('form') : { ok: true, signal };
+    return { ok: true, bytes: new Uint8Array(opened) };
   }
 
   #note(from: string, sequence: number): void {
@@ -117,6 +131,6 @@ export class EncryptedSignals {
   }
 }
 
-function refuse(reason: DecryptRefusal): { readonly ok: false; readonly reason: DecryptRefusal } {
+function refuse(reason: DecryptRefusal): Refused {
   return { ok: false, reason };
 }

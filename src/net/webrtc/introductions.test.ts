@@ -8,7 +8,7 @@ import { Mesh } from './mesh.ts';
 import { browserPlatform } from './platform.ts';
 import { EncryptedSignals } from './encrypted-signals.ts';
 import { newIdentity, newSpace, type Space } from './space.testing.ts';
-import { PastedLinks } from './pasted-links.ts';
+import { NearbyLinks } from './nearby-links.ts';
 
 class End {
   readonly mesh: Mesh;
@@ -36,7 +36,6 @@ async function enter(space: Space): Promise<End> {
   const seed = opened.length + 1;
   const end = new End(
     new Mesh({
-      pasted: ports => new PastedLinks(ports),
       platform: browserPlatform,
       signalingUrls: ['ws://in.page/signal'],
       topic: space.topic,
@@ -59,6 +58,9 @@ async function until(holds: () => boolean): Promise<void> {
     for (const { mesh } of opened) mesh.tick();
   }
 }
+
+const nearby = ({ mesh }: { readonly mesh: Mesh }) => mesh.nearby(ports => new NearbyLinks(ports));
+const textOf = (made: object): string => ('text' in made ? String(made.text) : JSON.stringify(made));
 
 test('[NET124] a newcomer that reaches one peer meets the rest through it', { tags: 'rest' }, async () => {
   const server = new InPageServer();
@@ -106,35 +108,51 @@ test(
     await until(() => ana.linked.size === 1 && bo.linked.size === 1);
     server.goDown();
     const cy = await enter(space);
-    const offer = await ana.mesh.offerText();
-    const answer = await cy.mesh.answerText(offer ?? '');
-    if (!answer.ok) throw new Error(answer.reason);
-    expect(await ana.mesh.acceptText(answer.text)).toEqual({ ok: true });
+    const answer = textOf(await nearby(cy).read(textOf(await nearby(ana).offer())));
+    expect(await nearby(ana).read(answer)).toMatchObject({ type: 'accepted' });
     await until(() => cy.linked.size === 2 && ana.linked.size === 2 && bo.linked.size === 2);
     for (const link of cy.linked.keys()) cy.mesh.send(link, 'data', Uint8Array.of(9));
     await until(() => ana.heard.includes(9) && bo.heard.includes(9));
   },
 );
 
-test('[NET132] a copy-pasted offer or answer is used once, by its recipient, and in order', async () => {
+test('[NET132] an offer or answer is used once, by its recipient, and in order', async () => {
   const server = new InPageServer();
   vi.stubGlobal('WebSocket', server.socket);
   server.goDown();
   const space = newSpace();
   const [ana, bo, cy] = [await enter(space), await enter(space), await enter(space)];
   const stranger = await enter(newSpace());
-  const refused = (reason: string) => ({ ok: false, reason });
-  const offer = (await ana.mesh.offerText()) ?? '';
-  expect(await ana.mesh.answerText(offer)).toEqual(refused('ourselves'));
-  expect(await stranger.mesh.answerText(offer)).toEqual(refused('other-space'));
-  expect(await bo.mesh.answerText(`${offer.slice(0, -3)}AAA`)).toEqual(refused('other-space'));
-  expect(await bo.mesh.answerText(offer.slice(0, 40))).toEqual(refused('malformed'));
-  expect(await bo.mesh.acceptText(offer)).toEqual(refused('wrong-text'));
-  const answer = await bo.mesh.answerText(offer);
-  expect(await bo.mesh.answerText(offer)).toEqual(refused('used'));
-  if (!answer.ok) throw new Error(answer.reason);
-  expect(await cy.mesh.acceptText(answer.text)).toEqual(refused('other-space'));
-  expect(await ana.mesh.acceptText(answer.text)).toEqual({ ok: true });
+  const refused = (reason: string) => ({ type: 'refused', reason });
+  const stale = textOf(await nearby(cy).read(textOf(await nearby(ana).offer())));
+  const offered = await nearby(ana).offer();
+  const offer = textOf(offered);
+  expect(await nearby(ana).read(stale)).toEqual(refused('stale'));
+  expect(await nearby(ana).read(offer)).toEqual(refused('ourselves'));
+  expect(await nearby(stranger).read(offer)).toEqual(refused('other-space'));
+  expect(await nearby(bo).read(`${offer.slice(0, 100)}AAAA${offer.slice(104)}`)).toEqual(
+    refused('other-space'),
+  );
+  expect(await nearby(bo).read(offer.slice(0, 40))).toEqual(refused('malformed'));
+  const answer = textOf(await nearby(bo).read(offer));
+  expect(await nearby(bo).read(offer)).toEqual(refused('used'));
+  expect(await nearby(cy).read(answer)).toEqual(refused('other-space'));
+  expect(await nearby(ana).read(answer)).toMatchObject({ type: 'accepted' });
+  expect('outcome' in offered && (await offered.outcome)).toBe('up');
   await until(() => ana.linked.size === 1 && bo.linked.size === 1);
-  expect(await ana.mesh.acceptText(answer.text)).toEqual(refused('linked'));
+  expect(await nearby(ana).read(answer)).toMatchObject({ type: 'linked' });
+});
+
+test('[NET131] an attempt that reaches nobody ends with that cause', async () => {
+  const server = new InPageServer();
+  vi.stubGlobal('WebSocket', server.socket);
+  server.goDown();
+  const space = newSpace();
+  const [ana, bo] = [await enter(space), await enter(space)];
+  const offered = await nearby(ana).offer();
+  const answer = textOf(await nearby(bo).read(textOf(offered)));
+  nearby(bo).cancel();
+  await nearby(ana).read(answer);
+  nearby(ana).tick(performance.now() + 20_000);
+  expect('outcome' in offered && (await offered.outcome)).toBe('unreachable');
 });

@@ -4,7 +4,6 @@ import type { LinkId } from '../transport.ts';
 import type { Platform } from './platform.ts';
 import type { LinkIdentity } from './proven-link.ts';
 import type { EncryptedSignals } from './encrypted-signals.ts';
-import type { PastedLinks, PastedPorts } from './pasted-links.ts';
 
 export interface MeshConfig {
   readonly platform: Platform;
@@ -27,8 +26,6 @@ export interface MeshConfig {
   readonly withoutRelay?: boolean;
   /** Links tabs of one browser without a server. Set it in a page. */
   readonly hasLocalLinks?: boolean;
-  /** Without it no link can be made from pasted texts. */
-  readonly pasted?: (ports: PastedPorts) => PastedLinks;
   /**
    * Our session's id, 32 hex digits. It decides who dials whom. Only tests set it; otherwise it is
    * drawn.

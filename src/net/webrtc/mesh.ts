@@ -7,7 +7,6 @@
  * room.ts knows who can be dialled, and connections.ts makes the links. This file has what passes on them,
  * and the switches.
  */
-import { assert } from '../../base/assert.ts';
 import { toHex } from '../../base/bytes.ts';
 import type { ReplicaId } from '../../base/ids.ts';
 import { Listeners } from '../../base/listeners.ts';
@@ -16,13 +15,12 @@ import type { Conditioner } from '../conditioner.ts';
 import { Dialer } from '../dialer.ts';
 import { FramedLinks, type Traffic } from '../framed-links.ts';
 import { isIntroductionMessage } from '../introduction-messages.ts';
-import type { PastedDone, PastedText } from '../pasted.ts';
 import type { Lane, LinkId, SendResult, Transport, TransportEvent } from '../transport.ts';
 import { linkAnswerMs, LinkCheck, socketAnswerMs } from '../link-check.ts';
 import { Connections, type Route } from './connections.ts';
 import type { MeshConfig } from './mesh-config.ts';
 import { directAfterMs, Room } from './room.ts';
-import type { PastedLinks } from './pasted-links.ts';
+import type { NearbyLinks, NearbyPorts } from './nearby-links.ts';
 
 export type { Route } from './connections.ts';
 export type { MeshConfig, OutboxCarrier } from './mesh-config.ts';
@@ -197,32 +195,16 @@ export class Mesh implements Transport {
 
   // ── Without a server ───────────────────────────────────────────────────────────────────────────
 
-  get #pasted(): PastedLinks {
-    const { pasted } = this.#connections;
-    assert(pasted !== undefined, 'this mesh was made without pasted links');
-    return pasted;
-  }
-  /**
-   * A text for a person who has the space's link: an offer to connect. Undefined if none can be
-   * made.
-   */
-  offerText(): Promise<string | undefined> {
-    return this.#pasted.offer();
-  }
-  /** The answer to an offer that we were given, to give back. */
-  answerText(offer: string): Promise<PastedText> {
-    return this.#pasted.answer(offer);
-  }
-  /** Accepts the answer to our last offer. */
-  acceptText(answer: string): Promise<PastedDone> {
-    return this.#pasted.accept(answer);
+  /** Links from two codes that people carry. `make` is called once. */
+  nearby(make: (ports: NearbyPorts) => NearbyLinks): NearbyLinks {
+    return this.#connections.nearby(make, peer => this.routeOf(peer) !== undefined && !this.#isCutOff(peer));
   }
 
   // ── Levers ─────────────────────────────────────────────────────────────────────────────────────
 
   /**
    * Starts signaling; after that it is the network switch of the tab. While off, nothing passes in
-   * either direction, except on local links.
+   * either direction, except on local and nearby links.
    */
   setOnline(online: boolean): void {
     this.#isOnline = online;
@@ -230,17 +212,21 @@ export class Mesh implements Transport {
     this.#room.setOnline(online);
     if (online) return;
     this.#discardUnsent(this.#connections.peers().filter(peer => !this.#isLocalOn || this.#isCutOff(peer)));
-    this.#connections.giveUpAll('switched off');
+    this.#connections.giveUpAll('switched off', this.#isLocalOn);
   }
 
-  /** The switch of the links to this browser's other tabs, which need no network. Call it before `setOnline`. */
+  /**
+   * The switch of the links to this browser's other tabs and to nearby devices, which need no internet. Call it
+   * before `setOnline`.
+   */
   setLocal(isOn: boolean): void {
     this.#isLocalOn = isOn;
     this.#connections.setLocal(isOn);
   }
   /** The switch is on, but this link needs a network and the browser has none. Its frames are lost. */
   #isCutOff(linkId: LinkId): boolean {
-    return !this.#isOnline && this.#isLocalOn && this.routeOf(linkId) !== 'local';
+    if (this.#isOnline || !this.#isLocalOn) return false;
+    return this.routeOf(linkId) !== 'local' && !this.#connections.isNearby(linkId);
   }
 
   /** The device may have another address now. Sockets and links that stay silent are replaced (NET45). */
@@ -304,7 +290,12 @@ export class Mesh implements Transport {
     this.#room.linkUp(peer, replicaId, older => {
       this.#connections.end(older, 'replaced');
     });
-    this.#notify({ type: 'link-up', linkId: peer, replicaId });
+    this.#notify({
+      type: 'link-up',
+      linkId: peer,
+      replicaId,
+      ...(this.#connections.isNearby(peer) && { isNearby: true }),
+    });
   }
 
   #down(peer: LinkId, reason: string): void {

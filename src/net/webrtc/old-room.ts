@@ -3,10 +3,10 @@
  * key rotations pass here (src/sync/access/notes.ts). Somebody who was removed may be in the room, and a link
  * would show them addresses. So this has no WebRTC at all, and every other signal is dropped.
  */
-import { toHex } from '../../base/bytes.ts';
+import { toHex, utf8 } from '../../base/bytes.ts';
 import type { Random } from '../../base/ports.ts';
 import type { SpaceKeys } from '../../base/space-keys.ts';
-import { decodePasted, encodePasted } from '../pasted.ts';
+import { decodeCode, encodeCode } from '../nearby-code.ts';
 import { anyone } from '../anyone.ts';
 import { isNote } from '../signals.ts';
 import type { LinkId } from '../transport.ts';
@@ -69,13 +69,14 @@ export class OldRoom {
     this.#inOrder(async signals => this.#meetingPoints.send(to, await this.#encrypted(signals, to, text)));
   }
 
-  /** Without a server: a note in answer to a pasted offer, if that was made under this room's key. */
-  async answerPasted(offer: string, text: string): Promise<string | undefined> {
-    const [signals, decoded] = [await this.#signals, decodePasted(offer)];
+  /** Without a server: a note in answer to a nearby device's offer, if that was made under this room's key. */
+  async answerNearby(offer: string, text: string): Promise<string | undefined> {
+    const [signals, decoded] = [await this.#signals, decodeCode(offer)];
     if (!decoded.ok) return undefined;
     const { from, body } = decoded.value;
-    if (!(await signals.open(from, anyone, body)).ok) return undefined;
-    return encodePasted({ from: this.#self, to: from, body: await this.#encrypted(signals, from, text) });
+    if (!(await signals.openBytes(from, anyone, body)).ok) return undefined;
+    const note = await signals.encryptBytes(this.#self, from, utf8(text));
+    return encodeCode({ kind: 'note', from: this.#self, body: note });
   }
 
   close(): void {

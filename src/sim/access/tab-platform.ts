@@ -75,7 +75,7 @@ function oldRoomsOf(world: AccessWorld, { node }: TabProcess): EnterOldRoom {
       setOnline: online => world.signaling.setInRoom(occupant, online),
       send: (to, text) => world.sendNote(node, occupant, to, text),
       close: () => world.signaling.setInRoom(occupant, false),
-      answerPasted: () => Promise.resolve(undefined),
+      answerNearby: () => Promise.resolve(undefined),
     };
   };
 }

@@ -100,7 +100,7 @@ export class VirtualNetwork {
       setOnline: online => this.#setInRoom(occupant, online),
       send: (to, text) => this.#send(occupant, to, text),
       close: () => this.#setInRoom(occupant, false),
-      answerPasted: () => Promise.resolve(undefined),
+      answerNearby: () => Promise.resolve(undefined),
     };
   };
 

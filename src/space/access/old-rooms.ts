@@ -129,14 +129,11 @@ export class OldRooms {
     );
   }
 
-  /**
-   * The access lists, for a pasted connection offer (joining without a server) that was made under an earlier
-   * key.
-   */
-  async answerPasted(offer: string): Promise<string | undefined> {
+  /** The access lists, for a nearby device's offer that was made under an earlier key. */
+  async answerNearby(offer: string): Promise<string | undefined> {
     const [note] = new Notes().answers('', { have: [], accessLists: [] }, this.#context.chain());
     for (const room of this.#rooms.values()) {
-      const answer = note && (await room.answerPasted(offer, textOf(note)));
+      const answer = note && (await room.answerNearby(offer, textOf(note)));
       if (answer !== undefined) return answer;
     }
     return undefined;

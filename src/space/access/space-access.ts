@@ -433,8 +433,8 @@ export class SpaceAccess implements Omit<Locks, 'eraseHistory'> {
       ? keys.map(key => ({ ...key, mayHaveRivals: true }))
       : keys;
   }
-  answerPasted(offer: string): Promise<string | undefined> {
-    return this.#rooms.answerPasted(offer);
+  answerNearby(offer: string): Promise<string | undefined> {
+    return this.#rooms.answerNearby(offer);
   }
   setOnline(online: boolean): void {
     this.#rooms.setOnline(online);

@@ -117,7 +117,8 @@ export class RenewableMesh<Inner extends RoomMesh = RoomMesh> implements Transpo
     this.#subscribers.clear();
   }
 
-  protected created(): Promise<Inner> {
+  /** The mesh of the present room, once its code has loaded. */
+  created(): Promise<Inner> {
     const stay = this.#stay;
     if (stay === undefined) return Promise.reject(new TransientFailure('this replica has left the room'));
     return (stay.creating ??= stay.create().then(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { markdownOfFile } from '../clipboard/formatted.ts';
 import { brought } from './exports-of-others.testing.ts';

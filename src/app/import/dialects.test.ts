@@ -83,7 +83,7 @@ test('code is never rewritten, and our own export comes back as it was', async (
     maxLength: 4,
   });
   await fc.assert(
-    fc.asyncProperty(pieces, async all => {
+    fc.property(pieces, async all => {
       const text = all.join('\n\n');
       const fenced = `~~~~~\n${text}\n~~~~~`;
       for (const code of [fenced, text.replace(/^/gm, '    ')]) expect(await translated(code)).toBe(code);

@@ -175,7 +175,7 @@ export class Parcel {
     const { documentId, title, path, folder, content, flaws } = read;
     const named = { documentId, title, path, folder, flaws };
     const targets = { ...this.#targets(read), parts: this.#parts.get(documentId) };
-    if (typeof content !== 'string' && 'comments' in content && content.comments)
+    if (typeof content !== 'string' && 'comments' in content)
       return { ...named, content: { ...content, comments: referInComments(content.comments, targets) } };
     if (typeof content !== 'string')
       return {

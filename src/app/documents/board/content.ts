@@ -74,7 +74,9 @@ export function copy(session: ContentSession, from: DocumentId, to: DocumentId, 
           const id = column && addCard(document, column, card.title);
           const due = card.due && (shift?.day(card.due) ?? card.due);
           if (id === undefined) continue;
-          fillCard(document, id, { ...card, due, isDone: false, note: unticked(card.note) });
+          // The copy of a board starts afresh, and that of a table has all its values.
+          const fresh = board.isTable ? {} : { isDone: false, note: unticked(card.note) };
+          fillCard(document, id, { ...card, due, ...fresh });
           fillCells(document, id, card.cells, ids);
           for (const comment of card.comments ?? []) comments.push(addComment(id, comment));
         }

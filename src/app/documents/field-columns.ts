@@ -79,6 +79,9 @@ function weigh(
       : { cell: differing, readings: pair, isTie: true };
   const unread = cells.filter((cell, at) => values[at] === undefined || looseDate.test(cell));
   const [cell] = unread;
+  // Plots or sections such as 1.1 and 1.10 would become one.
+  const fractions = values.filter((_, at) => /^\d+\.\d*[1-9]0*$/.test(cells[at] ?? ''));
+  if (best === 'point' && new Set(fractions).size < fractions.length) return undefined;
   if (cell === undefined) return best;
   if (unread.some(one => code.test(one))) return undefined;
   // The other reading is offered only if some cell has it.

@@ -31,6 +31,7 @@ async function imported(files: Record<string, string>) {
 
 const dialects = [
   ['> [!warning]- Thin ice\n> Stay off.', '> [!WARNING]\n> **Thin ice**\n> Stay off.'],
+  ['!!! danger High voltage\n    Keep off', '> [!CAUTION]\n> **High voltage**\n>\n> Keep off'],
   ['> [!example]\n> One', '> [!NOTE]\n> **Example**\n> One'],
   [
     'Text\n!!! danger "Ice"\n    Thin\n\n    - a\nMore',
@@ -72,6 +73,11 @@ test.for([
   '$5 or $10, $HOME/$USER, $FOO$BAR, US$5-US$6',
   'a == b and c == d, List<T> and <name>, 100%% or 5%%',
   '> [!NOTE]\n> Ours, with $x$\n\n$$\na\n$$',
+  '!!! Do not switch off the pump\n\n??? who has the key',
+  'Use {#if x} and {#fff}, then {#each items}',
+  'Start ==> middle <== end. Set <input> and run git log ^main',
+  'for %%i in files do echo %%i done',
+  'Call \\(mornings\\) or \\(2 + 3\\)',
   'Title\n===\n\n::: module.name',
 ])('%j stays', async text => {
   expect(await translated(text)).toBe(text);
@@ -98,7 +104,7 @@ test('code is never rewritten, and our own export comes back as it was', async (
 });
 
 test('components keep their text, and the summary names those that have none', async () => {
-  const page = `import Tabs from '@theme/Tabs';\n\n# Rules {/* #all */}\n\n<Tabs values={[{ a: '>' }]}>\n  <TabItem label="Hall">\n        No <Red>shoes</Red>.{' '}\n  </TabItem>\n</Tabs>\n\n<Chart />`;
+  const page = `import Tabs from '@theme/Tabs';\n\n# Rules {/* #all */}\n\n<Tabs values={[{ value: 'a>', label: 'Hall' }]}>\n  <TabItem value="a>">\n        No <Red>shoes</Red>.{' '}\n  </TabItem>\n</Tabs>\n\n<Chart />`;
   const pages = await imported({ 'rules.mdx': page, 'a.md': '[r](/docs/rules#all) [s](rules.mdx#gone)' });
   expect(pages['rules.mdx']?.text.trimEnd()).toBe(
     `<!--\nimport Tabs from '@theme/Tabs';\n-->\n\n# Rules\n\n**Hall**\n\nNo shoes.`,

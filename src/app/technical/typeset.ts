@@ -41,6 +41,8 @@ export function typeset(element: HTMLElement): void {
     render(written, element);
     if (written.startsWith('$$') && element.firstElementChild !== null)
       allowBreaks(element.firstElementChild);
+    else if (element.textContent.length >= wrapLengthMin)
+      element.firstElementChild?.classList.add('tml-long');
   } catch (error) {
     // Besides its `ParseError`, deep nesting throws a `RangeError`.
     const problem = document.createElement('span');

@@ -12,7 +12,7 @@ const notQuoted = String.raw`(?!(?<=\p{Ps}\$*)\$+\p{Pe}|(?<=["'„“‘«]\$*)\
 const words = String.raw`\\(?:text[a-z]*|[mh]box|tag)\s*\{[^{}$]*(?:\$[^$\n]+\$[^{}$]*)+\}`;
 
 /** Below a line of `$$`, only `$$` closes. */
-const display = String.raw`\$\$(?:[ \r]*\n(?:\\[^]|[^\\$]|\$(?!\$)){1,16000}|(?:${words}|\\[^]|[^\\$]){1,4000})\$\$`;
+const display = String.raw`\$\$(?:[ \r]*\n(?:\\[^]|[^\\$]|\$(?!\$)){1,16000}|(?:${words}|\\[^]|[^\\$]){1,4000})\$\$(?!\$(?:[\s.,;)]|$))`;
 const inline = String.raw`(?<!${letter}|\$)\$(?!\s|\)[\s,.])(?:${words}|\\.|[^\\$\x60\n]){1,1000}(?<!\s|\s[("“])${notQuoted}\$(?!${letter}|\$)`;
 /** `$PATH:$(pwd)`, `${a}${b}` */
 const shell = String.raw`\$(?:\w+|\{\w+\}|\([\w -]{2,}\))(?:(?<=[A-Z_]{2}|[)}])|[^\s$\\]*[:/;=-])\$[({]\w`;

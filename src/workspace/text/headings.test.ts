@@ -23,6 +23,7 @@ test.for([
   ['$5 for $x$', 1],
   ['半径是$r$，面积是$\\pi r^2$平方米', 2],
   ['$k$th', 0],
+  ['from $$ to $$$.', 0],
   ['planned ($) and spent ($).', 0],
   ['cheap ($$), dear ($$$) or cheap ($$)', 0],
   ['in "$" or "$"', 0],

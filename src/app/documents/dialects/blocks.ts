@@ -20,7 +20,8 @@ export interface Setting {
   readonly isInElement: boolean;
 }
 
-const indentedStart = /^(?:(?:!!!|\?\?\?\+?) *([\w-]+)[\w -]*?|===[+!]*(?= ))(?: +["'“](.*)["'”])?\s*$/;
+const indentedStart =
+  /^(?:(?:!!!|\?\?\?\+?) *([\w-]+)(?: inline)?(?: end)?(?: +([^"“]+?))?|===[+!]*(?= ))(?: +["'“](.*)["'”])?\s*$/;
 const fencedStart = /^(:{3,}|\/{3,}) *([a-z][\w-]*)(?:\[(.*)\]| *\| *(.*?)| +([^{].*?))? *(?:\{.*\})?\s*$/i;
 const formulaStart = /^(?:\$\$|\\\[\s*$|\\begin\{([a-z]+\*?)\})/i;
 export const importStatement = /^import\s+(?:[\w*{}, ]+\s+from\s+)?(["'])[^\s"']+\1;?\s*$/;
@@ -99,10 +100,11 @@ export class BlockReader {
         ? { opening: { type: 'margin' }, goesOn: deeperThan(baseIndent + 3) }
         : undefined;
     if (text.startsWith('<')) return upTo({ type: 'element' }, this.#endOfElement(from));
-    const indented = indentedStart.exec(text);
-    if (indented !== null && (indented[1] ?? indented[2]) !== undefined) {
-      const [, word = 'tab', title = ''] = indented;
-      return { opening: { type: 'indented', word, title }, goesOn: deeperThan(indent + 1) };
+    const [, kind, words, quoted] = indentedStart.exec(text) ?? [];
+    // People also write "!!! Do not touch".
+    if (quoted !== undefined || (kind !== undefined && this.#hasIndentedBody(from, line))) {
+      const title = quoted ?? words?.replace(/^'(.*)'$/, '$1') ?? '';
+      return { opening: { type: 'indented', word: kind ?? 'tab', title }, goesOn: deeperThan(indent + 1) };
     }
     const [, fence, word = '', ...titles] = fencedStart.exec(text) ?? [];
     if (fence !== undefined)
@@ -117,6 +119,11 @@ export class BlockReader {
     const end = /\n\s*\n(?![\s})])|$/g;
     end.lastIndex = from;
     return upTo({ type: 'script' }, end.exec(this.#text)?.index ?? -1);
+  }
+
+  #hasIndentedBody(from: number, { indent }: Line): boolean {
+    const [, margin = ''] = /^.*\n(?:[ \t>]*\n)*([ \t>]*)/.exec(this.#text.slice(from, from + 2000)) ?? [];
+    return margin.replaceAll('\t', '    ').length > indent + 1;
   }
 
   /** -1: the tag is part of a paragraph, or no tag that anybody would have seen drawn. */

@@ -1,7 +1,9 @@
 /** Obsidian's `%% … %%` and MDX's comments in braces become HTML comments, which no page shows. */
 import type { Edit } from './inline.ts';
 
-const comments = /(?<![\d"'%])%%([^]*?)%%|\{\/\*(?! *#[^\s*]+ *\*\/)([^]*?)\*\/\}/g;
+/** `%%i` is a variable of a batch file. */
+const comments =
+  /(?<![\d"'%])%%(?!~|[a-z]\b[^%]*%%~?[a-z]+\b)([^]*?)%%|\{\/\*(?! *#[^\s*]+ *\*\/)([^]*?)\*\/\}/g;
 
 /** The marks of the quotes and lists around `at`, as a further line has them. */
 export function marginAt(text: string, at: number): string {

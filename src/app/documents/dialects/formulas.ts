@@ -2,7 +2,8 @@
 import { formulaAt, formulaBetween } from '../../../space/pages/formula-rule.ts';
 
 const hasCommand = (tex: string): boolean => /(?<!\\)\\[a-z]{2}/i.test(tex);
-const hasSign = (tex: string): boolean => hasCommand(tex) || /(?<!\\)[\^_=<>+]/.test(tex);
+const hasSign = (tex: string): boolean =>
+  hasCommand(tex) || (/(?<!\\)[\^_=<>+]/.test(tex) && /[a-z^]/i.test(tex));
 const isProse = (tex: string): boolean =>
   /\p{L}{2,}[\s,]+\p{L}{3,}|:\/\/|"/u.test(tex.replace(/\{[^{}]*\}|\\[a-z]+/gi, '.'));
 export const isTex = (tex: string): boolean => hasCommand(tex) || (hasSign(tex) && !isProse(tex));
@@ -35,17 +36,16 @@ export function foreignFormulaAt(
   hasBrackets: boolean,
 ): { to: number; insert: string } | undefined {
   const [all, round, square, dollars] =
-    /^(?:\\\(([^\0]+?)\\\)|\\\[([^\0]+?)\\\]|\$((?:\\[^]|[^\\$\0])+)\$(?!\d))/.exec(
-      text.slice(at, at + 1000),
-    ) ?? [];
+    /^(?:\\\(([^\0]+?)\\\)|\\\[([^\0]+?)\\\]|\$((?:\\[^]|[^\\$\0])+)\$)/.exec(text.slice(at, at + 1000)) ??
+    [];
   const tex = round ?? square ?? dollars ?? '';
   if (all === undefined || tex.trim() === '') return undefined;
   const isFormula =
     round !== undefined
-      ? hasBrackets && (isTex(tex) || !isProse(tex))
+      ? hasBrackets && (isTex(tex) || !(isProse(tex) || /^(?:\p{L}{4,}|\d{4})$/u.test(tex)))
       : square !== undefined
         ? hasCommand(tex) || (hasBrackets && isTex(tex))
-        : fitsLooserRule(tex);
+        : fitsLooserRule(tex) && (hasCommand(tex) || !/\d/.test(text.charAt(at + all.length)));
   const to = at + all.length;
   return isFormula
     ? { to, insert: inlineFormula(text, at, to, tex, square === undefined ? '$' : '$$') }
@@ -56,7 +56,8 @@ export function foreignFormulaAt(
 function fitsLooserRule(tex: string): boolean {
   if (isProse(tex) && !(hasCommand(tex) && tex === tex.trim())) return false;
   if (hasCommand(tex)) return true;
-  if (tex !== tex.trim()) return /^ .* $/.test(tex) && (hasSign(tex) || /^ [a-z] $/i.test(tex));
+  if (/^ .* $/.test(tex)) return hasSign(tex) || /^ [a-z] $/i.test(tex);
+  if (tex !== tex.trim()) return /^ ?[a-z].*\^.*[\w})] ?$/i.test(tex);
   // A shell's variables and prices: `$HOME/$USER`, `$a$b`, `$5-$x`.
   return !/[a-z]{3}|[:/;,=.("'-]$|^[)\]]|^\{\w+\}$|^\(\w+\)$/i.test(tex);
 }

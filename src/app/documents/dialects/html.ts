@@ -27,7 +27,12 @@ export class HtmlConverter {
   }
 
   /** The links and formulas that Markdown has in it are kept. */
-  async whole(html: string): Promise<string> {
+  async whole(written: string): Promise<string> {
+    const html = written.replace(
+      /^[ \t]*(`{3,})(\w*).*\n([^]*?)\n[ \t]*\1/gm,
+      (_, _fence, language: string, code: string) =>
+        `<pre><code class="language-${language}">${code.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</code></pre>`,
+    );
     const kept: string[] = [];
     let short = '';
     let end = 0;

@@ -5,6 +5,7 @@ import { isComponent, isKnown, type Setting } from './blocks.ts';
 import { foreignFormulaAt } from './formulas.ts';
 import { anchorsOf, type HtmlConverter } from './html.ts';
 import { attributeOf, literals, phrases, structures, tagsIn, type Tag } from './tags.ts';
+import { bold } from './callouts.ts';
 
 export interface Edit {
   readonly from: number;
@@ -23,11 +24,11 @@ const tokens = new RegExp(
     String.raw`(?<formula>\$|\\[([])`,
     String.raw`\\[^]|\[\[[^[\]\n]+\]\]`,
     String.raw`(?<tag><)`,
-    String.raw`(?<![\w=])==(?<marked>[^\s=](?:.*?[^\s=])?)==(?![\w=])`,
+    String.raw`(?<![\w=])==(?!>)(?<marked>[^\s=](?:.*?[^\s=<])?)==(?![\w=])`,
     // Obsidian names a block.
     String.raw`(?:^|\s)(?<block>\^(?=[\w-]*[a-z]|\d{6})[a-z\d-]{2,})$`,
     // The attributes of a heading, a link or a picture.
-    String.raw`(?:\[\]\(\)| ?)\{(?:\/\*|:)? *#(?<id>[^\s{}*]+)[^{}\n]*\}`,
+    String.raw`(?:\[\]\(\)| ?)\{(?:\/\*|:)? *#(?<id>[^\s{}*]+)(?: +(?:\.[\w-]+|[\w-]+=\S+|\*\/))*(?:\*\/)? *\}`,
     String.raw`(?<attributes>(?<=\))\{:? *(?:\.[a-z]|[\w-]+=)[^{}\n]*\}|\s\{:? *\.[a-z][^{}\n]*\}$)`,
     String.raw`\{(?:(?<quote>["'])(?<string>.*?)\k<quote>|(?<code>[a-z][^{}\n]*))\}`,
   ].join('|'),
@@ -56,14 +57,31 @@ export async function inlineEdits(text: string, visible: string, page: Page): Pr
       // As in a paste, only the words stay: emphasis would change their meaning.
       edits.push({ from, to: from + 2, insert: '' }, { from: to - 2, to, insert: '' });
       scan.lastIndex = from + 2;
-    } else if (groups.block ?? groups.id ?? groups.attributes)
-      edits.push({ from, to, insert: anchor(groups.block ?? groups.id) });
-    else if (page.isMdx && groups.string !== undefined)
+    } else if (groups.block !== undefined) {
+      // It may be a word of the sentence, as in "git log ^main".
+      const isWord = /[\p{L}\p{N}]/u.test(text.charAt(from - 1)) && /^ \^[a-z]+$/i.test(found[0]);
+      edits.push({ from, to: isWord ? from : to, insert: anchor(groups.block) });
+    } else if (groups.id ?? groups.attributes) {
+      const endsHeading = /^(?:[ #]*$|\n[ >]*[=-]+$)/.test(text.slice(to)) && /^#|\n[ >]*[=-]+$/.test(text);
+      const isAttached =
+        /^(?:\[|\s?\{[:/])/.test(found[0]) || /^(?:[)\n]\{|\n)/.test(text.charAt(from - 1) + found[0]);
+      if (endsHeading || isAttached) edits.push({ from, to, insert: anchor(groups.id) });
+    } else if (page.isMdx && groups.string !== undefined)
       edits.push({ from, to, insert: text.slice(from + 2, to - 2) });
     else if (page.isMdx && groups.code !== undefined) page.html.unshown.add(text.slice(from, to));
     else if (text[from] === '{') scan.lastIndex = from + 1;
   }
   return edits;
+}
+
+/** The text in a component's attributes, as one line. */
+export function wordsOf(written: string): string {
+  const title = ['label', 'title', 'summary'].map(name => attributeOf(written, name)).find(Boolean);
+  const target = targetOf(written);
+  const head = title === undefined ? '' : target === undefined ? bold(title) : `[${title}](${target})`;
+  return [head, ...['description', 'caption', 'text'].map(name => attributeOf(written, name))]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** A component whose content is elsewhere keeps its title, and its picture or link. */
@@ -76,8 +94,9 @@ export async function markdownOfComponent(
   const source = picture?.[1] ?? html.imported.get(picture?.[2] ?? '') ?? '';
   if (/\.(?:png|jpe?g|gif|webp|svg|avif)$/i.test(source))
     return html.whole(`<img src="${source}" alt="${attributeOf(written, 'alt') ?? ''}">`);
+  const words = wordsOf(written);
   html.unshown.add(name);
-  return '';
+  return words;
 }
 
 export const targetOf = (written: string): string | undefined =>
@@ -90,7 +109,8 @@ async function tagEdits(text: string, tag: Tag, page: Page): Promise<Edit[]> {
   if (isOwn && kind === 'single')
     return [{ from, to, insert: await markdownOfComponent(written, tag, page.html) }];
   // `List<T>` and "<name>" are text.
-  if (closer === undefined && (kind !== 'single' || !isKnown(tag))) return [];
+  if (closer === undefined && (kind !== 'single' || !isKnown(tag) || /^<(?!wbr)\w+>$/.test(written)))
+    return [];
   const end = closer?.to ?? to;
   if (closer === undefined || (!isOwn && (literals.test(name) || structures.test(name)))) {
     const markdown = await page.html.whole(text.slice(from, end).replace(/\n[ \t>]*/g, ' '));
@@ -104,7 +124,7 @@ async function tagEdits(text: string, tag: Tag, page: Page): Promise<Edit[]> {
       ? await page.html.marksOf(`<a href="${target}">`, 'a')
       : !isOwn && phrases.test(name)
         ? await page.html.marksOf(written.replace(/\n[ \t>]*/g, ' '), name)
-        : [anchorsOf(written), ''];
+        : [anchorsOf(written), name === 'summary' ? ' ' : ''];
   // Marks must touch their words.
   const [lead, tail] = [inner.length - inner.trimStart().length, inner.length - inner.trimEnd().length];
   return [

@@ -11,7 +11,7 @@ import { bold, boxOf, markerOf, paragraphs, titleOfWord } from './callouts.ts';
 import { commentEdits, marginAt } from './comments.ts';
 import { displayFormula, inlineFormula, isPlainBlock, isTex, usesBrackets } from './formulas.ts';
 import { HtmlConverter, anchorsOf, type MarkdownOfHtml } from './html.ts';
-import { inlineEdits, markdownOfComponent, targetOf, type Edit, type Page } from './inline.ts';
+import { inlineEdits, markdownOfComponent, targetOf, wordsOf, type Edit, type Page } from './inline.ts';
 import { attributeOf, blanked, literals, phrases, structures, tagsIn, withoutCode } from './tags.ts';
 
 export interface Translated {
@@ -99,6 +99,8 @@ function inPlaceOf(text: string, { from, to }: SyntaxNode, block: string): Edit 
 
 class Translator {
   readonly #reader = new BlockReader();
+  /** `<Tabs values={…}>` has the labels of the tabs in it, by their values. */
+  readonly #tabLabels = new Map<string, string>();
   #depth = 0;
 
   async text(text: string, page: Page): Promise<string> {
@@ -192,6 +194,12 @@ class Translator {
         ? lines.join('\n')
         : dedented(lines);
     if (/^Code(?:Block)?$/.test(name)) return paragraphs(codeOf(written, `${first}\n${below}`), rest);
+    for (const [entry] of written.matchAll(/\{[^{}]*\}/g)) {
+      const [value, label] = ['value', 'label'].map(
+        key => new RegExp(`\\b${key}: *(["'])(.*?)\\1`).exec(entry)?.[2],
+      );
+      if (value !== undefined && label !== undefined) this.#tabLabels.set(value, label);
+    }
     const body = trimLines(await this.text(`${first.trimStart()}\n${below}`, page));
     const title =
       attributeOf(written, 'label') ?? attributeOf(written, 'title') ?? attributeOf(written, 'summary');
@@ -200,12 +208,12 @@ class Translator {
     if (name === 'aside' || name === 'Admonition')
       markdown = boxOf(attributeOf(written, 'type') ?? 'note', title ?? '', body);
     else if (name === 'summary') markdown = /^#|\n\n/.test(body) ? body : bold(body.trim());
-    else if (target !== undefined)
-      markdown = paragraphs(
-        `[${title ?? (/^[^\n[]+$/.test(body) ? body : target)}](${target})`,
-        title === undefined && /^[^\n[]+$/.test(body) ? '' : body,
-      );
-    else if (isOwn) markdown = paragraphs(bold(title ?? attributeOf(written, 'value') ?? ''), body);
+    else if (target !== undefined && title === undefined)
+      markdown = /^[^\n[]+$/.test(body) ? `[${body}](${target})` : paragraphs(`[${target}](${target})`, body);
+    else if (isOwn) {
+      const value = attributeOf(written, 'value') ?? '';
+      markdown = paragraphs(wordsOf(written) || bold(this.#tabLabels.get(value) ?? value), body);
+    }
     return paragraphs(anchorsOf(written) + markdown, rest);
   }
 }

@@ -47,6 +47,8 @@ const PAGE_MODULES = [
   'app/news/ws-news.ts',
   'app/runtime/offline-app.ts',
   'app/runtime/carried-changes.ts',
+  // It is needed only when nothing can be loaded.
+  'app/nearby/ws-nearby.ts',
 ];
 const PAGE_ASSETS = /^index\.html$|^icon\.svg$|\.css$|\/commit\.worker-|-latin-wght-normal-/;
 /** Fonts for other scripts and for mathematics are cached when they are first used. The Lab has its own worker. */

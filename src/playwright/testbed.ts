@@ -159,8 +159,8 @@ export class Testbed {
     let [last, sinceMs] = ['', performance.now()];
     for (let pauseMs = 0; ; pauseMs = Math.max(50, 10 * peers.length)) {
       await sleep(pauseMs);
-      if (this.#isClosed) throw new Error(`${call} was still waiting when the test ended: ${last}`);
       const copies = await this.copiesOf(peers);
+      if (this.#isClosed) throw new Error(`${call} was still waiting when the test ended: ${last}`);
       const obstacles = [
         ...peers.flatMap(({ index, name, away }) =>
           copies.some(({ peer }) => peer === index)

@@ -32,6 +32,7 @@ async function imported(files: Record<string, string>) {
 const dialects = [
   ['> [!warning]- Thin ice\n> Stay off.', '> [!WARNING]\n> **Thin ice**\n> Stay off.'],
   ['!!! danger High voltage\n    Keep off', '> [!CAUTION]\n> **High voltage**\n>\n> Keep off'],
+  ['A <code>[Rule](#rule)[]</code>', 'A [`Rule`](#rule)`[]`'],
   ['> [!example]\n> One', '> [!NOTE]\n> **Example**\n> One'],
   [
     'Text\n!!! danger "Ice"\n    Thin\n\n    - a\nMore',

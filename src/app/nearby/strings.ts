@@ -82,7 +82,7 @@ export const refusals: Readonly<Record<CodeRefusal, string>> = {
   ),
   'other-space': t(
     'nearby.refusal.otherSpace',
-    'That code is for another space, or for someone else. If access has changed lately, let them scan yours first.',
+    'That code is damaged, or for another space or person. If access has changed lately, let them scan yours first.',
   ),
   used: t('nearby.refusal.used', 'That code has been used. Start again on both devices.'),
   stale: t('nearby.refusal.stale', 'That code answers an earlier one of yours. Let them start again.'),

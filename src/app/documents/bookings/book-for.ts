@@ -120,6 +120,14 @@ async function bookForSomeone(
   if (form === undefined) return;
   const member = memberIn(form);
   if (member !== undefined) {
+    const hasPlace = readBookings(editing.values.document, editing.documentId).requests.some(
+      one =>
+        one.resource === slot.resource &&
+        directory.isSame(one.deviceId, member.deviceId) &&
+        isOpen(one, session.group),
+    );
+    const text = strings.forSomeone.secondPlace(nameOf(directory.resolve(member).name));
+    if (hasPlace && !(await ask({ ...strings.forSomeone.question, text }))) return;
     const place = slot.kind === 'slot' ? 1 : Number(form.get('seat'));
     editing.apply(bookingFor(editing, member, slot, place, replyIn(form)));
     return;

@@ -20,6 +20,8 @@ export const strings = {
     },
     member: t('bookings.forSomeone.member', 'Member'),
     noMember: t('bookings.forSomeone.noMember', 'Someone who isn’t a member'),
+    secondPlace: (name: string): string =>
+      t('bookings.forSomeone.secondPlace', '{name} has a place here already. Book another?', { name }),
     seat: t('bookings.forSomeone.seat', 'Seat'),
     cancel: t('bookings.forSomeone.cancel', 'Cancel for them…'),
     cancelWhose: t('bookings.forSomeone.cancelWhose', 'Cancel someone’s booking?'),

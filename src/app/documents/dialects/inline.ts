@@ -102,6 +102,15 @@ export async function markdownOfComponent(
 export const targetOf = (written: string): string | undefined =>
   attributeOf(written, 'to') ?? attributeOf(written, 'href');
 
+/** `<code>` may hold links, and Markdown's code may not. */
+const withLinksOutside = (html: string): string =>
+  html.startsWith('<code>')
+    ? html
+        .replace(/\[([^[\]]+)\]\(([^()\s"]+)\)/g, '<a href="$2">$1</a>')
+        .replace(/(<a\s[^<>]*>)([^<>]*)<\/a>/g, '</code>$1<code>$2</code></a><code>')
+        .replace(/<code>(\s*)<\/code>/g, '$1')
+    : html;
+
 async function tagEdits(text: string, tag: Tag, page: Page): Promise<Edit[]> {
   const { name, from, to, kind, closer } = tag;
   const written = text.slice(from, to);
@@ -113,7 +122,9 @@ async function tagEdits(text: string, tag: Tag, page: Page): Promise<Edit[]> {
     return [];
   const end = closer?.to ?? to;
   if (closer === undefined || (!isOwn && (literals.test(name) || structures.test(name)))) {
-    const markdown = await page.html.whole(text.slice(from, end).replace(/\n[ \t>]*/g, ' '));
+    const markdown = await page.html.whole(
+      withLinksOutside(text.slice(from, end).replace(/\n[ \t>]*/g, ' ')),
+    );
     return [{ from, to: end, insert: markdown.replace(/\n+/g, '<br>') }];
   }
   const inner = text.slice(to, closer.from);

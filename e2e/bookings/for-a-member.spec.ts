@@ -16,15 +16,20 @@ test('[BOOK11] it is the member’s booking, also beyond the limit and on a clos
     await ana.page.locator('ws-bookings .tools ws-menu').getByRole('button').click();
     await item(ana, name).click();
   };
-  const putOn = async (slot: string) => {
+  const chooseBo = async (slot: string) => {
     await button(ana, `${slot}: more`).click();
     await item(ana, 'Book for someone…').click();
     await ana.page.getByRole('combobox', { name: 'Member' }).selectOption('Bo');
     await expect(ana.page.getByLabel('Their name')).toBeHidden();
     await ana.page.locator('dialog[open] .primary').click();
+  };
+  const putOn = async (slot: string) => {
+    await chooseBo(slot);
     await expect(bo.wish(slot)).toHaveText(/^Confirmed/);
     await expect(ana.slot(slot).locator('.owner')).toContainText('Bo');
   };
+  await ana.page.getByRole('combobox', { name: 'How it is booked' }).selectOption('tickets');
+  await ana.offer('Stall');
   await choose('Limit per person…');
   await ana.page.getByLabel('Bookings per person').fill('1');
   await button(ana, 'Save').click();
@@ -48,5 +53,10 @@ test('[BOOK11] it is the member’s booking, also beyond the limit and on a clos
     .getByRole('button', { name: /^Cancel/ })
     .click();
   for (const one of all) await expect(one.slot('Bar').locator('.owner')).toHaveCount(0);
+
+  await chooseBo('Stall');
+  await expect(bo.wish('Stall')).toHaveText(/^Confirmed/);
+  await chooseBo('Stall');
+  await expect(ana.page.locator('dialog[open]')).toContainText('Bo has a place here already.');
   expect(errorsOf(all)).toEqual([]);
 });

@@ -1,5 +1,6 @@
 /** `peerloom/playwright`: many pages in one space, on a network that a test can break (docs/playwright.md). */
 import {
+  expect as playwrightExpect,
   test as base,
   type PlaywrightTestArgs,
   type PlaywrightTestOptions,
@@ -11,7 +12,6 @@ import { providePeers } from './fixture.ts';
 import type { Peers } from './peers.ts';
 import { TestServer } from './server.ts';
 
-export { expect } from '@playwright/test';
 export type { Action, ChaosOptions } from './chaos/chaos.ts';
 export type { FaultKind } from './chaos/schedule.ts';
 export type { Fault, OpenPeersOptions, Pages, Peers } from './peers.ts';
@@ -51,3 +51,6 @@ export const test: TestType<
     await providePeers({ browser, server, timeoutMs: peersTimeout }, use, info).finally(() => server.close());
   },
 });
+
+/** Playwright's own, so that a test needs one import. */
+export const expect: typeof playwrightExpect = playwrightExpect;

@@ -178,7 +178,7 @@ export const story: Story = {
       isSo: ({ verdicts }) => verdicts.at(-1)?.words === 'One owner at every moment.',
     },
   ],
-  hash: 'ce56c2afb863e5da',
+  hash: 'd8abcb30a0bdc55c',
 };
 
 function hasNoOwnerBefore(ms: number): (recording: Recording) => boolean {

@@ -54,7 +54,8 @@ test('a document and a space are exported as Markdown, HTML and JSON, and a Mark
 
   const markdown = await exported(page, 'This document', 'Markdown');
   expect(markdown.suggestedFilename()).toBe('Ferry notes.md');
-  expect((await bytesOf(markdown)).toString()).toBe(page1);
+  // An import would otherwise convert its HTML.
+  expect((await bytesOf(markdown)).toString()).toBe(`${page1}\n<!-- Peerloom Markdown -->\n`);
 
   const zip = await exported(page, 'The whole space', 'Markdown');
   expect(zip.suggestedFilename()).toBe('Ferry notes.zip');

@@ -113,6 +113,10 @@ test('a card’s note means below its card what it means by itself', () => {
   }
 });
 
+test('dollar signs in a title make no formula', () => {
+  expect(literalLines('$x$ costs\n$5')).toEqual(['\\$x\\$ costs\\', '$5']);
+});
+
 test('any comment keeps its lines below its card', { tags: 'rest' }, async () => {
   await fc.assert(
     fc.property(fc.array(text, { minLength: 1, maxLength: 6 }), written => {

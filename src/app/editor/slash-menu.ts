@@ -43,8 +43,10 @@ const block =
       nodeAround(view.state, selection.main.head, /^FencedCode$/)?.to ?? selection.main.head,
     );
     const lead = text.trim() !== '' ? '\n\n' : number > 1 && doc.line(number - 1).length > 0 ? '\n' : '';
+    // A line directly below a quote would become part of it.
+    const gap = before.startsWith('>') && number < doc.lines && doc.line(number + 1).length > 0 ? '\n' : '';
     view.dispatch({
-      changes: { from: to, insert: lead + before + after },
+      changes: { from: to, insert: lead + before + after + gap },
       selection: { anchor: to + lead.length + before.length },
       scrollIntoView: true,
       userEvent: 'input',

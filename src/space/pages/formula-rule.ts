@@ -24,6 +24,12 @@ export function formulaAt(text: string, at: number): number | undefined {
   return formula.exec(text)?.[0].length;
 }
 
+/** `$$` may be closed on another line. */
+export const mayHaveFormula = (text: string): boolean =>
+  [...text.matchAll(/\$\$?/g)].some(
+    ({ 0: sign, index }) => sign === '$$' || formulaAt(text, index) !== undefined,
+  );
+
 /** The text ends behind a `$` that may begin a formula, and is not closed yet. A price is followed by a word. */
 export const openFormula = new RegExp(
   String.raw`(?<!${letter}|[\\$])${notQuoted}(?:\$\$|\$(?![\s.,;:!?)]|\d\S*\s+${letter}{2}))[^$]*$`,

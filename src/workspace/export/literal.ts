@@ -5,6 +5,7 @@
 import { escapeMarks } from '../text/line-marks.ts';
 import { addressAt } from './bare-address.ts';
 import { safeHref } from './safe-href.ts';
+import { mayHaveFormula } from '../../space/pages/formula-rule.ts';
 
 const marks = /[\\`*_~[\]<|]|&(?=#?\w+;)|(?<!\S)#/g;
 /** At a line's start these can also make a rule, a heading's underline or a table's second row. */
@@ -14,6 +15,9 @@ const address = /https?:\/\/|www\.|[\w.+-]@/gi;
 
 /** One line. */
 export function literal(text: string): string {
+  const hasFormula = mayHaveFormula(withoutMarks(text));
+  const escaped = (part: string, isAddress = false): string =>
+    hasFormula ? withoutMarks(part, isAddress).replaceAll('$', '\\$') : withoutMarks(part, isAddress);
   let written = '';
   let from = 0;
   for (const { 0: found, index } of text.matchAll(address)) {
@@ -22,11 +26,11 @@ export function literal(text: string): string {
     const end = index + (link.length || found.length);
     // In brackets it is a link to exactly this address.
     const isLink = /^[\w:/.?&=%#~+@;,!*'()-]+$/.test(link) && safeHref(link) !== undefined;
-    const safe = isLink ? `<${link}>` : withoutMarks(text.slice(index, end), true);
-    written += withoutMarks(text.slice(from, index)) + safe;
+    const safe = isLink ? `<${link}>` : escaped(text.slice(index, end), true);
+    written += escaped(text.slice(from, index)) + safe;
     from = end;
   }
-  written += withoutMarks(text.slice(from));
+  written += escaped(text.slice(from));
   // A blank at either end would be taken away, or make the line code.
   return escapeMarks(
     written.replace(first, '\\$&').replace(/^[ \t]|[ \t]$/g, blank => (blank === ' ' ? '&#32;' : '&#9;')),

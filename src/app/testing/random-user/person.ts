@@ -314,9 +314,11 @@ export class Person {
 
   async #click(control: Control, which: number): Promise<void> {
     const actionIds = await this.#device.actionIds(control);
-    const offered = [...actionIds.entries()].filter(
-      ([, actionId]) => actionId !== 'table' || this.#stage.story.scope !== 'prose',
-    );
+    const { scope } = this.#stage.story;
+    // The model cannot tell what is drawn for text that is typed into a formula, or beside a callout's marker.
+    const isInScope = (actionId: string): boolean =>
+      !/^(?:formula|callout)$/.test(actionId) && (actionId !== 'table' || scope !== 'prose');
+    const offered = [...actionIds.entries()].filter(([, actionId]) => isInScope(actionId));
     const [index, actionId] = pick(offered, which) ?? [];
     if (index === undefined || actionId === undefined) return;
     await this.#do(`clicks ${actionId}`, intentOfControl(actionId, this.#look), () =>

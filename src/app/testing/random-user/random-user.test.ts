@@ -82,6 +82,7 @@ else {
   test('no word is lost or invented in code, formulas and callouts', { tags: 'rest' }, async () => {
     // Otherwise it would load in real time, at some step of a story.
     await loadTypesetter();
+    await document.fonts.load('1em "STIX Two Math"');
     for (const one of await fc.sample(new Stories('technical'), { seed: 1, numRuns: 4 })) {
       const { faults } = await runStory(openInPage, one);
       // The model expects TeX to show as it was typed, and the export's judge draws no callouts or formulas.

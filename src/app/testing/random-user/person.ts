@@ -316,8 +316,10 @@ export class Person {
     const actionIds = await this.#device.actionIds(control);
     const { scope } = this.#stage.story;
     // The model cannot tell what is drawn for text that is typed into a formula, or beside a callout's marker.
+    // The other two open a dialog, which takes the focus for good.
     const isInScope = (actionId: string): boolean =>
-      !/^(?:formula|callout)$/.test(actionId) && (actionId !== 'table' || scope !== 'prose');
+      !/^(?:formula|callout|exportTable|convertTable)$/.test(actionId) &&
+      (actionId !== 'table' || scope !== 'prose');
     const offered = [...actionIds.entries()].filter(([, actionId]) => isInScope(actionId));
     const [index, actionId] = pick(offered, which) ?? [];
     if (index === undefined || actionId === undefined) return;

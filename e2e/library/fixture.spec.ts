@@ -19,7 +19,7 @@ test.use({ peersTimeout: 60_000 });
 const script = `
   import { openSpace } from ${JSON.stringify(join(ROOT, 'src/space/index.ts'))};
   const query = new URLSearchParams(location.search);
-  if (query.has('relayed')) globalThis.RTCPeerConnection = undefined;
+  if (query.has('relayed')) globalThis.RTCPeerConnection = globalThis.webkitRTCPeerConnection = undefined;
   const options = { signaling: ['wss://loom.invalid/signal'], mailbox: query.has('mailbox') };
   const open = name => openSpace({ ...options, name }).then(space => (globalThis[name] = space));
   if (query.has('login')) document.onclick = () => open('space');
